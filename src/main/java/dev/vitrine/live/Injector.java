@@ -42,10 +42,7 @@ final class Injector {
     /// @throws ClusterException with one sentence when it cannot be applied
     CompletableFuture<Void> apply(Fault fault) {
         return switch (fault) {
-            case Fault.Kill(int node, boolean powerLoss) -> {
-                cluster.kill(node, powerLoss);
-                yield CompletableFuture.completedFuture(null);
-            }
+            case Fault.Kill kill -> kill(kill);
             case Fault.Stop(int node) -> cluster.stop(node);
             case Fault.Restart(int node) -> {
                 cluster.restart(node);
@@ -105,6 +102,17 @@ final class Injector {
     }
 
     // ---- nodes ---------------------------------------------------------------------------------
+
+    /// The answers of a node are held at the nodes that asked. They are lost when those have
+    /// noticed its death; a release before that would still deliver them.
+    private CompletableFuture<Void> kill(Fault.Kill fault) {
+        cluster.kill(fault.node(), fault.powerLoss());
+        return CompletableFuture.allOf(
+                ManagedNode.running(members.values()).stream()
+                        // A node that ends in the meantime has no sockets.
+                        .map(run -> run.readSockets().exceptionally(_ -> false))
+                        .toArray(CompletableFuture[]::new));
+    }
 
     private CompletableFuture<Void> pause(Fault.Pause fault) {
         LiveNode run = member(fault.node()).running();

@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -153,6 +154,21 @@ final class LiveNode {
                 clock.tick();
                 events.accept(new Event.NodePaused(config.nodeId(), clock.nowMs(), false));
             }
+        });
+    }
+
+    /// Lets the node notice now which of its connections were reset. A paused node notices nothing.
+    CompletableFuture<Boolean> readSockets() {
+        return ask(_ -> {
+            if (state == State.PAUSED) {
+                return false;
+            }
+            try {
+                transport.selectNow();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return true;
         });
     }
 

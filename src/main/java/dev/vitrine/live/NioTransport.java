@@ -211,8 +211,16 @@ final class NioTransport implements Transport {
     ///
     /// @param isBusy whether the node neither handles nor sends anything until then
     void select(long deadlineMs, boolean isBusy) throws IOException {
+        selectWithin(waitMs(deadlineMs, isBusy));
+    }
+
+    /// Reads what has arrived, without waiting.
+    void selectNow() throws IOException {
+        selectWithin(0);
+    }
+
+    private void selectWithin(long waitMs) throws IOException {
         selected.clear();
-        long waitMs = waitMs(deadlineMs, isBusy);
         if (waitMs == 0) {
             selector.selectNow(selected::add);
         } else {

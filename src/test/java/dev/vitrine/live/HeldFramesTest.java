@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// What becomes of single frames at the gate: node 2 asks node 1, and a client asks node 2.
 class HeldFramesTest extends TwoTalkers {
@@ -68,6 +69,30 @@ class HeldFramesTest extends TwoTalkers {
         awaitNote(2, "answered 3");
         movedOn(second.frame(), Way.DELIVERED);
         movedOn(answer.frame(), Way.DELIVERED);
+    }
+
+    /// Otherwise a `release` right after the kill delivers the answer of a dead node now and then.
+    @Test
+    void killIsInEffectOnlyWhenTheHeldAnswersOfTheNodeAreLost() throws Exception {
+        say("produce");
+        awaitNote(1, "produce 2");
+        apply("hold 2->1");
+        try (Plug toFirst = plug(1)) {
+            toFirst.ask("answer");
+        }
+        FrameParked answer = heard.await(FrameParked.class, FrameParked::isAnswer);
+        hand.send("stall");
+        awaitNote(2, "stalls");
+
+        CompletableFuture<Void> killed = cluster.apply(Fault.parse("kill 1"));
+        boolean wasInEffect = killed.isDone();
+        ((Talker) toys.get(2)).goOn.complete(null);
+        killed.join();
+        apply("release");
+
+        assertThat(wasInEffect).as("before node 2 has read its sockets").isFalse();
+        movedOn(answer.frame(), Way.LOST);
+        assertThat(toys.get(2).notes()).doesNotContain("answered 2");
     }
 
     @Test

@@ -6,13 +6,17 @@ import dev.vitrine.env.Listener;
 import dev.vitrine.event.Event;
 
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Does what a client says (`connect`, `fetch`, `produce`, `close`); answers other nodes' requests
-/// with their correlation id, those of API PRODUCE only when the test says `answer`.
+/// Does what a client says (`connect`, `fetch`, `produce`, `close`, `stall`); answers other nodes'
+/// requests with their correlation id, those of API PRODUCE only when the test says `answer`.
 final class Talker extends Toy {
     private static final short PRODUCE = 0;
     private static final short FETCH = 1;
+
+    /// After `stall` the node's thread waits for this, as on a busy machine.
+    final CompletableFuture<Void> goOn = new CompletableFuture<>();
 
     private long toNode1 = -1;
     private long parked = -1;
@@ -55,6 +59,10 @@ final class Talker extends Toy {
             case "answer" ->
                     env.transport().send(parked, ByteBuffer.allocate(4).putInt(0, parkedId));
             case "close" -> env.transport().close(toNode1);
+            case "stall" -> {
+                note("stalls");
+                goOn.join();
+            }
             default -> note(text(frame));
         }
         env.transport().send(connection, frame);
