@@ -72,7 +72,8 @@ public final class Broker implements Node {
                         new ControllerConfig(
                                 config.nodeId(),
                                 config.settings().intOf(BrokerSettings.BROKER_SESSION_TIMEOUT_MS),
-                                config.settings()),
+                                config.settings(),
+                                config.isRepeatable()),
                         image,
                         env,
                         events,
@@ -81,7 +82,11 @@ public final class Broker implements Node {
         PartitionLog metadata = openMetadataLog(events);
         this.quorum =
                 new Quorum(
-                        QuorumConfig.of(config.nodeId(), config.voterIds(), config.settings()),
+                        QuorumConfig.of(
+                                config.nodeId(),
+                                config.voterIds(),
+                                config.settings(),
+                                config.isRepeatable()),
                         metadata,
                         env,
                         events,

@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 /// @param controllerPort the port of the controller listener, 0 when it has none
 /// @param rack the failure domain, empty when unknown
 /// @param settings Kafka's broker settings
+/// @param isRepeatable whether the controllers decide the same in every run where Kafka's decide by
+///   chance: where replicas are placed, and who wins an election of the quorum
 public record NodeConfig(
         int nodeId,
         boolean broker,
@@ -32,7 +34,8 @@ public record NodeConfig(
         int brokerPort,
         int controllerPort,
         String rack,
-        Settings settings) {
+        Settings settings,
+        boolean isRepeatable) {
 
     public NodeConfig {
         voters = List.copyOf(voters);

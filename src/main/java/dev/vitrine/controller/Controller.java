@@ -125,7 +125,7 @@ public final class Controller {
         this.partitions = new PartitionDecisions(image, changes);
         this.reassignments = new ReassignmentDecisions(image, changes);
         this.brokers = new BrokerDecisions(image, sessions, partitions);
-        this.topics = new TopicDecisions(image, config.settings(), env.random());
+        this.topics = new TopicDecisions(image, config, env.random());
         this.deletions = new TopicDeletions(image, config.settings());
         this.eligible = new EligibleReplicas(image, config.settings());
         this.configs = new ConfigDecisions(image, config.settings(), eligible);

@@ -7,4 +7,6 @@ import dev.vitrine.config.Settings;
 /// @param sessionTimeoutMs how long the controller waits for a broker's heartbeat before it fences
 ///   the broker (`broker.session.timeout.ms`)
 /// @param settings the node's broker settings, which also give the defaults for topics
-public record ControllerConfig(int nodeId, long sessionTimeoutMs, Settings settings) {}
+/// @param placesByName whether a topic's name decides where its replicas are placed, and not chance
+public record ControllerConfig(
+        int nodeId, long sessionTimeoutMs, Settings settings, boolean placesByName) {}

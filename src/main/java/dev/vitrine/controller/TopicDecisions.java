@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -32,11 +33,13 @@ final class TopicDecisions {
 
     private final ClusterImage image;
     private final Settings settings;
+    private final boolean placesByName;
     private final RandomGenerator random;
 
-    TopicDecisions(ClusterImage image, Settings settings, RandomGenerator random) {
+    TopicDecisions(ClusterImage image, ControllerConfig config, RandomGenerator random) {
         this.image = image;
-        this.settings = settings;
+        this.settings = config.settings();
+        this.placesByName = config.placesByName();
         this.random = random;
     }
 
@@ -175,6 +178,10 @@ final class TopicDecisions {
         }
     }
 
+    private RandomGenerator placementRandom(String topic) {
+        return placesByName ? new SplittableRandom(topic.hashCode()) : random;
+    }
+
     private List<List<Integer>> place(Request.CreateTopics.NewTopic topic) {
         if (topic.replicationFactor() < -1 || topic.replicationFactor() == 0) {
             throw new RequestRejectedException(
@@ -195,7 +202,7 @@ final class TopicDecisions {
                     partitionsOrDefault(topic.partitions()),
                     replicationFactor,
                     image.brokers(),
-                    random);
+                    placementRandom(topic.name()));
         } catch (RequestRejectedException rejection) {
             throw new RequestRejectedException(
                     rejection.error(),
@@ -393,17 +400,19 @@ final class TopicDecisions {
                 topic.name(),
                 topic.id(),
                 count,
-                placement(growth.assignments(), count, additional, replicationFactor),
+                placement(topic.name(), growth.assignments(), count, additional, replicationFactor),
                 new Reason.PartitionsAdded(growth.count(), count));
     }
 
     private List<List<Integer>> placement(
+            String topic,
             @Nullable List<List<Integer>> assignments,
             int first,
             int additional,
             int replicationFactor) {
         if (assignments == null) {
-            return ReplicaPlacement.place(additional, replicationFactor, image.brokers(), random);
+            return ReplicaPlacement.place(
+                    additional, replicationFactor, image.brokers(), placementRandom(topic));
         }
         if (assignments.size() != additional) {
             throw new RequestRejectedException(

@@ -172,7 +172,8 @@ public final class Cluster implements AutoCloseable {
                                 .over(
                                         Map.of(
                                                 BrokerSettings.LOG_DIRS.name(),
-                                                folder.nodeFolder(member.id).toString())));
+                                                folder.nodeFolder(member.id).toString())),
+                        config.isRepeatable());
         LiveNode run =
                 new LiveNode(
                         described,

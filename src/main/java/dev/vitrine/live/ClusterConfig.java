@@ -24,13 +24,15 @@ import java.util.TreeMap;
 ///   deletes it at the end
 /// @param settings Kafka's broker settings, for all nodes
 /// @param racks the racks of the nodes, in order; further nodes have none
+/// @param isRepeatable see [dev.vitrine.broker.NodeConfig#isRepeatable]
 public record ClusterConfig(
         List<Role> roles,
         boolean rolesAreAsked,
         int basePort,
         Optional<Path> dataDir,
         Map<String, String> settings,
-        List<String> racks) {
+        List<String> racks,
+        boolean isRepeatable) {
     /// The most nodes that a cluster can start with.
     public static final int NODES_MAX = 9;
 
@@ -49,7 +51,7 @@ public record ClusterConfig(
 
     /// Nodes with these roles, on ports that the system chooses, with Kafka's defaults.
     public static ClusterConfig ofRoles(List<Role> roles) {
-        return new ClusterConfig(roles, false, 0, Optional.empty(), Map.of(), List.of());
+        return new ClusterConfig(roles, false, 0, Optional.empty(), Map.of(), List.of(), false);
     }
 
     /// The cluster whose data is in a folder, on ports that the system chooses, with Kafka's
@@ -63,25 +65,33 @@ public record ClusterConfig(
     }
 
     public ClusterConfig withBasePort(int port) {
-        return new ClusterConfig(roles, rolesAreAsked, port, dataDir, settings, racks);
+        return new ClusterConfig(
+                roles, rolesAreAsked, port, dataDir, settings, racks, isRepeatable);
     }
 
     /// With a number of nodes that the user chose.
     public ClusterConfig withRolesAsked() {
-        return new ClusterConfig(roles, true, basePort, dataDir, settings, racks);
+        return new ClusterConfig(roles, true, basePort, dataDir, settings, racks, isRepeatable);
     }
 
     public ClusterConfig withDataDir(Path folder) {
         return new ClusterConfig(
-                roles, rolesAreAsked, basePort, Optional.of(folder), settings, racks);
+                roles, rolesAreAsked, basePort, Optional.of(folder), settings, racks, isRepeatable);
     }
 
     public ClusterConfig withSettings(Map<String, String> changed) {
-        return new ClusterConfig(roles, rolesAreAsked, basePort, dataDir, changed, racks);
+        return new ClusterConfig(
+                roles, rolesAreAsked, basePort, dataDir, changed, racks, isRepeatable);
     }
 
     public ClusterConfig withRacks(List<String> named) {
-        return new ClusterConfig(roles, rolesAreAsked, basePort, dataDir, settings, named);
+        return new ClusterConfig(
+                roles, rolesAreAsked, basePort, dataDir, settings, named, isRepeatable);
+    }
+
+    /// With the same replicas and the same active controller in every run.
+    public ClusterConfig repeatable() {
+        return new ClusterConfig(roles, rolesAreAsked, basePort, dataDir, settings, racks, true);
     }
 
     /// @throws ClusterException with one sentence when no cluster can start like this

@@ -80,7 +80,11 @@ final class Outbox {
                     send(follower.leader(), fetch(config.fetchWaitMaxMs()), nowMs);
                 }
             }
-            case Prospective p -> askForVotes(p.votes(), true, nowMs);
+            case Prospective p -> {
+                if (state.preVoteDueMs(p) <= nowMs) {
+                    askForVotes(p.votes(), true, nowMs);
+                }
+            }
             case Candidate c -> askForVotes(c.votes(), false, nowMs);
             case Leader leader -> announce(leader, nowMs);
             case Resigned resigned -> emitResignation(resigned, nowMs);
@@ -179,6 +183,8 @@ final class Outbox {
                             .mapToLong(this::announcementDueMs)
                             .filter(dueMs -> dueMs > nowMs)
                             .reduce(next, Math::min);
+            case Prospective p when state.preVoteDueMs(p) > nowMs ->
+                    Math.min(next, state.preVoteDueMs(p));
             case Follower _, Prospective _, Candidate _, Resigned _ -> next;
         };
     }

@@ -18,6 +18,8 @@ import java.util.List;
 /// @param requestTimeoutMs how long a node waits for an answer
 /// @param retryBackoffMs the pause before a failed request is sent again
 /// @param fetchWaitMaxMs how long a leader may delay the answer to a fetch when it has nothing new
+/// @param takesTurns whether the voters ask for pre-votes in the order of their ids, and not after
+///   random timeouts. Elections take longer, and the first voter that can win does
 public record QuorumConfig(
         int nodeId,
         List<Integer> voters,
@@ -26,10 +28,14 @@ public record QuorumConfig(
         int electionBackoffMaxMs,
         int requestTimeoutMs,
         int retryBackoffMs,
-        int fetchWaitMaxMs) {
+        int fetchWaitMaxMs,
+        boolean takesTurns) {
 
     /// Kafka's `MAX_FETCH_WAIT_MS`.
     private static final int FETCH_WAIT_MAX_MS = 500;
+
+    /// Kafka's default. With a shorter one, a busy machine causes elections in some runs.
+    private static final int FETCH_TIMEOUT_WITH_TURNS_MS_MIN = 2_000;
 
     /// @throws IllegalArgumentException when a node cannot take part with these values
     public QuorumConfig {
@@ -54,8 +60,12 @@ public record QuorumConfig(
     /// The values from Kafka's `controller.quorum.*` settings. A fetch waits at the leader for at
     /// most a quarter of the fetch timeout, so that short timeouts do not expire while the log is
     /// idle.
-    public static QuorumConfig of(int nodeId, List<Integer> voters, Settings settings) {
-        int fetchTimeoutMs = Math.max(1, settings.intOf(BrokerSettings.QUORUM_FETCH_TIMEOUT_MS));
+    public static QuorumConfig of(
+            int nodeId, List<Integer> voters, Settings settings, boolean takesTurns) {
+        int fetchTimeoutMs =
+                Math.max(
+                        takesTurns ? FETCH_TIMEOUT_WITH_TURNS_MS_MIN : 1,
+                        settings.intOf(BrokerSettings.QUORUM_FETCH_TIMEOUT_MS));
         return new QuorumConfig(
                 nodeId,
                 voters,
@@ -64,7 +74,8 @@ public record QuorumConfig(
                 settings.intOf(BrokerSettings.QUORUM_ELECTION_BACKOFF_MAX_MS),
                 Math.max(1, settings.intOf(BrokerSettings.QUORUM_REQUEST_TIMEOUT_MS)),
                 Math.max(1, settings.intOf(BrokerSettings.QUORUM_RETRY_BACKOFF_MS)),
-                Math.min(FETCH_WAIT_MAX_MS, fetchTimeoutMs / 4));
+                Math.min(FETCH_WAIT_MAX_MS, fetchTimeoutMs / 4),
+                takesTurns);
     }
 
     boolean isVoter(int node) {
@@ -74,6 +85,11 @@ public record QuorumConfig(
     /// The smallest number of voters that is more than half of them.
     int majority() {
         return voters.size() / 2 + 1;
+    }
+
+    /// How long the turn of one voter lasts, if the voters take turns.
+    long turnMs() {
+        return 2L * electionTimeoutMs;
     }
 
     /// A leader resigns when a majority has not fetched from it for this long (KIP-595, check

@@ -26,6 +26,9 @@ final class QuorumState {
         void onRole(Role was, Role is);
     }
 
+    /// How long the first voter of a new cluster may need to start, on a busy machine.
+    private static final long FIRST_VOTERS_START_MS = 10_000;
+
     private final QuorumConfig config;
     private final Environment env;
     private final Watcher watcher;
@@ -220,7 +223,8 @@ final class QuorumState {
     // ---- timeouts ------------------------------------------------------------------------------
 
     /// Between one and two election timeouts from now, so that voters do not all start elections
-    /// together. Immediately for the only voter, never for an observer.
+    /// together; if they take turns, at the end of this one's turn. Immediately for the only voter,
+    /// never for an observer.
     long electionDeadlineMs(long nowMs) {
         if (!config.isVoter(config.nodeId())) {
             return Node.NEVER;
@@ -228,12 +232,26 @@ final class QuorumState {
         if (config.voters().size() == 1) {
             return nowMs;
         }
-        return nowMs + config.electionTimeoutMs() + randomUpTo(config.electionTimeoutMs());
+        long waitMs =
+                config.takesTurns()
+                        ? (config.voters().indexOf(config.nodeId()) + 1) * config.turnMs()
+                        : randomUpTo(config.electionTimeoutMs());
+        return nowMs + config.electionTimeoutMs() + waitMs;
+    }
+
+    /// When a prospective node asks for pre-votes: at once, or when its turn begins. Until then it
+    /// grants the pre-votes of the voters before it.
+    long preVoteDueMs(Prospective prospective) {
+        return config.takesTurns() ? prospective.deadlineMs() - config.turnMs() : Long.MIN_VALUE;
     }
 
     /// A new cluster has no leader to wait for: at most a quarter of an election timeout from now.
-    /// A node that starts an election then repeats its requests until a majority is up.
+    /// A node that starts an election then repeats its requests until a majority is up. If the
+    /// voters take turns, the others wait for the first one.
     private long firstElectionDeadlineMs(long nowMs) {
+        if (config.takesTurns() && config.voters().indexOf(config.nodeId()) > 0) {
+            return nowMs + FIRST_VOTERS_START_MS;
+        }
         boolean hasOthers = config.isVoter(config.nodeId()) && config.voters().size() > 1;
         return hasOthers
                 ? nowMs + randomUpTo(config.electionTimeoutMs() / 4)

@@ -314,7 +314,8 @@ public final class Simulation {
                             19_000 + id,
                             controller ? 29_000 + id : 0,
                             "",
-                            Settings.ofBroker(options.settings()));
+                            Settings.ofBroker(options.settings()),
+                            false);
             world.add(id, new Programs.BrokerProgram(config, bug), disk(world.stream("disk", id)));
         }
     }

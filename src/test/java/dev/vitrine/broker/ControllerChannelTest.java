@@ -45,7 +45,8 @@ final class ControllerChannelTest {
                             9_092,
                             0,
                             "",
-                            Settings.ofBroker(new TreeMap<>())),
+                            Settings.ofBroker(new TreeMap<>()),
+                            false),
                     env,
                     controller,
                     () -> 10);

@@ -46,7 +46,8 @@ final class LoneControllerTest {
                             0,
                             9_093,
                             "",
-                            Settings.ofBroker(Map.of())),
+                            Settings.ofBroker(Map.of()),
+                            false),
                     new Environment(
                             () -> nowMs, wire, new MemoryStorage(), new SplittableRandom(1), null),
                     this::hear);

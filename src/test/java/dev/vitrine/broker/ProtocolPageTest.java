@@ -39,7 +39,8 @@ class ProtocolPageTest {
                             9092,
                             9093,
                             "",
-                            Settings.ofBroker(Map.of())),
+                            Settings.ofBroker(Map.of()),
+                            false),
                     new Environment(
                             () -> 0,
                             new LonelyTransport(),

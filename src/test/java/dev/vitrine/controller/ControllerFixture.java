@@ -45,7 +45,7 @@ public final class ControllerFixture implements RecordPort {
         imageEvents = new ImageEvents(1, () -> nowMs, image, events::add);
         controller =
                 new Controller(
-                        new ControllerConfig(1, SESSION_MS, this.settings),
+                        new ControllerConfig(1, SESSION_MS, this.settings, false),
                         image,
                         env,
                         events::add,

@@ -562,7 +562,8 @@ final class QuorumTest {
     }
 
     private static Reason reason(Role was, Role is) {
-        QuorumConfig config = new QuorumConfig(1, List.of(1, 2, 3), 100, 200, 100, 200, 20, 50);
+        QuorumConfig config =
+                new QuorumConfig(1, List.of(1, 2, 3), 100, 200, 100, 200, 20, 50, false);
         return RoleReason.of(was, is, config, false);
     }
 

@@ -54,6 +54,9 @@ final class QuorumWorld {
 
     int delayMaxMs = 3;
 
+    /// See [QuorumConfig#takesTurns].
+    boolean takesTurns;
+
     /// Links that carry nothing, as `from * 100 + to`.
     final TreeSet<Integer> cuts = new TreeSet<>();
 
@@ -123,7 +126,8 @@ final class QuorumWorld {
                             env.clock(),
                             random);
             int self = incarnation;
-            QuorumConfig config = new QuorumConfig(id, voters, 100, 200, 100, 200, 20, 50);
+            QuorumConfig config =
+                    new QuorumConfig(id, voters, 100, 200, 100, 200, 20, 50, takesTurns);
             quorum =
                     new Quorum(
                             config,

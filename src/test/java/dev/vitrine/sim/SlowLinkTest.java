@@ -50,7 +50,8 @@ final class SlowLinkTest {
                             19_000 + id,
                             29_000 + id,
                             "",
-                            settings);
+                            settings,
+                            false);
             world.add(id, new Programs.BrokerProgram(config, PlantedBug.NONE), disk(id)).start();
         }
         client(
