@@ -11,6 +11,7 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.LessonStage;
 import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.SvgPainter;
 import dev.vitrine.ui.handout.Figure;
 import dev.vitrine.ui.handout.HandoutPage;

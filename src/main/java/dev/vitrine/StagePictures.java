@@ -6,6 +6,7 @@ import dev.vitrine.lesson.player.Audience;
 import dev.vitrine.lesson.player.ForwardingAudience;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.LessonStage;
+import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.theme.Theme;
 

@@ -41,6 +41,7 @@ final class TextsTest {
                     "SvgPainter",
                     "Html",
                     "MermaidSequence",
+                    "HeadlessDrawing",
                     "Appearance");
 
     /// Names in recordings and lessons, which are compared but not shown.

@@ -1,4 +1,4 @@
-package dev.vitrine;
+package dev.vitrine.ui.draw;
 
 import javafx.application.Platform;
 
@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// JavaFX without a display, for drawing pictures.
-final class HeadlessDrawing {
+public final class HeadlessDrawing {
     /// How long a picture may take, including the start of JavaFX.
     private static final long PICTURE_MS_MAX = 60_000;
 
     private HeadlessDrawing() {}
 
     /// Starts JavaFX on its headless platform, unless it runs already.
-    static void start() {
+    public static void start() {
         System.setProperty("glass.platform", "Headless");
         System.setProperty("prism.order", "sw");
         try {
@@ -27,7 +27,7 @@ final class HeadlessDrawing {
     }
 
     /// Draws on the JavaFX thread, and waits for the result.
-    static <T> T of(Supplier<T> picture) {
+    public static <T> T of(Supplier<T> picture) {
         try {
             return CompletableFuture.supplyAsync(picture, Platform::runLater)
                     .orTimeout(PICTURE_MS_MAX, TimeUnit.MILLISECONDS)
