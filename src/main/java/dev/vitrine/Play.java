@@ -12,9 +12,12 @@ import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.player.Player;
 import dev.vitrine.lesson.player.Report;
 import dev.vitrine.lesson.player.SnapshotFeed;
+import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.EventHub;
-import dev.vitrine.ui.LessonStage;
+import dev.vitrine.ui.LessonScreenshots;
+import dev.vitrine.ui.Screenshot;
 import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.draw.HeadlessDrawing;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// `play FILE or ID`: a lesson, without a window as a page of text.
 @Command(name = "play", description = "Play a lesson.", sortOptions = false)
@@ -52,11 +57,7 @@ final class Play implements Callable<Integer> {
             description = "Exit with code 1 if a fact does not hold, and say which one.")
     private boolean check;
 
-    @Option(
-            names = "--shots",
-            paramLabel = "DIR",
-            description = "Write a picture of the stage after each step.")
-    private @Nullable Path shots;
+    @Mixin private PictureOptions pictures = new PictureOptions();
 
     @Option(
             names = "--report",
@@ -109,33 +110,65 @@ final class Play implements Callable<Integer> {
         }
         CommandException.checkRange("--patience", patience, 1, PATIENCE_MAX);
         PrintWriter out = spec.commandLine().getOut();
-        TimingPreset chosen = timings == null ? parsed.timings() : timings;
-        if (shots != null) {
-            StagePictures.prepare(shots);
-        }
         TextLesson text = new TextLesson(out, solution == null ? null : solution(parsed, solution));
-        text.open(parsed, chosen.word());
-        Outcome outcome;
+        KeptPictures kept = pictures.kept();
+        Outcome outcome =
+                pictures.areWanted() ? playWithPictures(parsed, text, kept) : play(parsed, text);
+        write(outcome);
+        boolean isWrong = check && !outcome.passed();
+        if (isWrong) {
+            printWrong(outcome);
+        }
+        boolean differs = kept != null && printDifferences(kept);
+        return isWrong || differs ? Main.FAILED : 0;
+    }
+
+    private Outcome play(Lesson parsed, TextLesson text) throws InterruptedException {
+        try (Player player = open(parsed, text, new EventHub(), config -> config)) {
+            return player.play(text);
+        }
+    }
+
+    private Outcome playWithPictures(Lesson parsed, TextLesson text, @Nullable KeptPictures kept)
+            throws InterruptedException {
+        LessonScreenshots.Format format = pictures.format();
+        pictures.prepareFolder();
+        in.texts();
+        HeadlessDrawing.start();
+        Consumer<Screenshot> take = pictures::write;
         EventHub hub = new EventHub();
         try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player = Player.open(parsed, chosen, hub, config -> config)) {
-            player.cluster().clock().setSlowdown(slowdown);
-            player.setWaitMsMax(patience * 1_000L);
-            outcome =
-                    player.play(
-                            shots == null
-                                    ? text
-                                    : new StagePictures(
-                                            text,
-                                            new LessonStage(player, feed, in.texts()),
-                                            shots));
+                Player player = open(parsed, text, hub, ClusterConfig::repeatable);
+                LessonScreenshots screenshots =
+                        new LessonScreenshots(
+                                text,
+                                player,
+                                feed,
+                                in.library(),
+                                format,
+                                kept == null ? take : take.andThen(kept::compare))) {
+            return player.play(screenshots);
         }
-        write(outcome);
-        if (outcome.passed() || !check) {
-            return 0;
+    }
+
+    private Player open(
+            Lesson parsed, TextLesson text, EventHub hub, UnaryOperator<ClusterConfig> adjust) {
+        TimingPreset chosen = timings == null ? parsed.timings() : timings;
+        text.open(parsed, chosen.word());
+        Player player = Player.open(parsed, chosen, hub, adjust);
+        player.cluster().clock().setSlowdown(slowdown());
+        player.setWaitMsMax(patience * 1_000L);
+        return player;
+    }
+
+    /// @return whether there are any
+    private boolean printDifferences(KeptPictures kept) {
+        List<String> differences = kept.differences();
+        if (differences.isEmpty()) {
+            spec.commandLine().getOut().println("Compared " + kept.summary() + ": no difference.");
         }
-        printWrong(outcome);
-        return Main.FAILED;
+        differences.forEach(spec.commandLine().getErr()::println);
+        return !differences.isEmpty();
     }
 
     private static Map<String, String> solution(Lesson lesson, Path file) {
@@ -155,7 +188,7 @@ final class Play implements Callable<Integer> {
 
     /// Options that check or write something play the lesson as text.
     private boolean opensWindow() {
-        if (headless || check || shots != null || report != null || solution != null) {
+        if (pictures.areWanted() || headless || check || report != null || solution != null) {
             return false;
         }
         Optional<String> missing = Display.missing();

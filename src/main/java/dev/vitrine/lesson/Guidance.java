@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 /// @param turnUntil the turn is also over when this is true, and its other actions are left out;
 ///   null for none
 /// @param running whether the cluster continues while the step waits for the student
+/// @param varies whether the stage after the step differs from run to run
 /// @param introduces the terms that the step explains
 /// @param repeat the id of the lesson that teaches the answer to the step's question; empty for
 ///   none
@@ -26,6 +27,7 @@ public record Guidance(
         String turn,
         @Nullable ParsedExpression turnUntil,
         boolean running,
+        boolean varies,
         List<Term> introduces,
         String repeat,
         String notes,
@@ -39,7 +41,7 @@ public record Guidance(
 
     /// For texts without values.
     public Guidance(String turn, boolean running, List<Term> introduces) {
-        this(turn, null, running, introduces, "", "", Map.of());
+        this(turn, null, running, false, introduces, "", "", Map.of());
     }
 
     /// This guidance with changed texts.
@@ -48,6 +50,7 @@ public record Guidance(
                 change.apply(turn),
                 turnUntil,
                 running,
+                varies,
                 introduces,
                 repeat,
                 change.apply(notes),

@@ -16,6 +16,7 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.panel.LessonList;
+import dev.vitrine.ui.stage.ReceivedRecords;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.RecordFlow;
 import dev.vitrine.ui.stage.StageLayout;
@@ -129,6 +130,12 @@ final class LessonLayout {
         frozen.addListener((of, before, now) -> freeze(now));
     }
 
+    /// Lets the stage read records from elsewhere than the window's cluster.
+    void setRecords(RecordContents contents, ReceivedRecords received) {
+        layout.setContents(contents);
+        layout.setReceived(received);
+    }
+
     LessonView view() {
         return view;
     }
@@ -177,11 +184,6 @@ final class LessonLayout {
 
     void toggleLessons() {
         view.showLessons(!view.showsLessons());
-    }
-
-    /// How the stage is drawn now.
-    StageOptions options() {
-        return layout.options();
     }
 
     /// Delays the picture.

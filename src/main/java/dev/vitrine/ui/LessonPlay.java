@@ -27,7 +27,6 @@ import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Ending;
 import dev.vitrine.ui.model.LessonModel.Missed;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.WindowModel;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,6 +39,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// A lesson in the window. Passes the player's events to the model and the student's input to the
@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
 final class LessonPlay implements Audience {
     private final Lesson lesson;
     private final LessonModel lessonModel;
-    private final WindowModel model;
+    private final Supplier<Snapshot> cluster;
     private final Executor window;
     private final Consumer<ViewDirective.Resolved> pointer;
     private final Pacing pacing;
@@ -120,19 +120,20 @@ final class LessonPlay implements Audience {
                 };
     }
 
+    /// @param cluster gives the state that is shown
     /// @param window runs tasks on the JavaFX thread
     /// @param pointer shows there what a step points at
     LessonPlay(
             Lesson lesson,
             LessonModel lessonModel,
-            WindowModel model,
+            Supplier<Snapshot> cluster,
             Executor window,
             Consumer<ViewDirective.Resolved> pointer,
             Pacing pacing) {
         this.pacing = pacing;
         this.lesson = lesson;
         this.lessonModel = lessonModel;
-        this.model = model;
+        this.cluster = cluster;
         this.window = window;
         this.pointer = pointer;
         lessonModel.begin(lesson);
@@ -303,7 +304,8 @@ final class LessonPlay implements Audience {
         return answer;
     }
 
-    private void ask(Question question) {
+    /// Shows a question with its answers. On the JavaFX thread.
+    void ask(Question question) {
         switch (question) {
             case Question.OfChoice(String text, List<Question.Choice> offered) -> {
                 List<Choice> choices = new ArrayList<>();
@@ -317,7 +319,7 @@ final class LessonPlay implements Audience {
                     lessonModel.ask(LessonModel.Question.of(text, List.of()));
             case Question.OfBroker(String text, var _) -> {
                 List<Choice> brokers =
-                        model.snapshot().nodes().stream()
+                        cluster.get().nodes().stream()
                                 .filter(NodeView::broker)
                                 .map(NodeView::id)
                                 .map(this::broker)

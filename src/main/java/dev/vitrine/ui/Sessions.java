@@ -216,7 +216,7 @@ final class Sessions {
                             new LessonPlay(
                                     lesson,
                                     lessonModel,
-                                    model,
+                                    model::snapshot,
                                     Platform::runLater,
                                     aim -> {
                                         focus.follow(aim);

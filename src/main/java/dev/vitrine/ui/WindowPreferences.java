@@ -62,7 +62,7 @@ final class WindowPreferences {
     /// The user's own lessons that are listed.
     static final int OWN_LESSONS_MAX = 5;
 
-    private static final double SIDE_MIN = 600;
+    static final double SIDE_MIN = 600;
     private static final double SIDE_MAX = 10_000;
 
     private final @Nullable PreferencesFile file;

@@ -13,4 +13,5 @@
 /// 8. [KeyActions], [TimeActions], [BrokerActions] and the other `…Actions` run what keys and
 ///    buttons request.
 /// 9. [Panels], [TopBar] and [Overlays] arrange the controls, [Appearance] sets theme and scale.
+/// 10. [LessonScreenshots] and [LessonStage] take still pictures of a lesson, without a display.
 package dev.vitrine.ui;

@@ -209,6 +209,14 @@ public final class Workload implements AutoCloseable {
         return producer != null && producer.isPaused() || consumer != null && consumer.isPaused();
     }
 
+    /// The running producers that send by themselves, at a rate, and are not paused.
+    public synchronized List<String> sendingProducers() {
+        return producers.values().stream()
+                .filter(each -> each.plan().recordsPerSecond() > 0 && !each.isPaused())
+                .map(each -> each.plan().name())
+                .toList();
+    }
+
     /// Null when no such producer is running.
     public synchronized @Nullable ProducerPlan producerPlan(String name) {
         LessonProducer found = producers.get(name);

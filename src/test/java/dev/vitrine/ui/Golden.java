@@ -3,31 +3,25 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.draw.PictureDifference;
 
 import javafx.scene.image.Image;
 
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferInt;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 
 import javax.imageio.ImageIO;
 
-/// Compares a picture with its golden one, tile by tile: in none of them may more than one pixel in
-/// a hundred be off by more than 8 of 255 in a channel. So a single wrong letter fails, however
-/// large the picture is. Then the actual picture and the difference are written to `target/golden`.
-/// A missing golden fails. `mvn test -Dgoldens=write` writes them all anew; look at them before you
-/// commit.
+/// Compares a picture with its golden one by [PictureDifference]. If they differ, the actual
+/// picture and the difference are written to `target/golden`. A missing golden fails. `mvn test
+/// -Dgoldens=write` writes them all anew; look at them before you commit.
 public final class Golden {
     private static final Path GOLDENS = Path.of("src/test/resources/golden");
     private static final Path ACTUALS = Path.of("target/golden");
-    private static final int TILE = 32;
-    private static final int OFF_IN_TILE_MAX = TILE * TILE / 100;
-    private static final int CHANNEL_OFF_MAX = 8;
 
     /// Between the pictures of a sheet.
     private static final int GAP = 4;
@@ -41,44 +35,28 @@ public final class Golden {
     public static void check(String name, BufferedImage got) throws IOException {
         Path golden = GOLDENS.resolve(name + ".png");
         if ("write".equals(System.getProperty("goldens"))) {
-            write(got, golden);
+            Picture.write(got, golden);
             return;
         }
         Path actual = ACTUALS.resolve(name + ".actual.png");
         if (!Files.exists(golden)) {
-            write(got, actual);
+            Picture.write(got, actual);
             fail("no golden " + golden + "; the actual picture is " + actual);
         }
         BufferedImage expected = ImageIO.read(golden.toFile());
         if (expected.getWidth() != got.getWidth() || expected.getHeight() != got.getHeight()) {
-            write(got, actual);
+            Picture.write(got, actual);
             fail(name + " has another size than its golden; see " + actual);
         }
-        BufferedImage difference =
-                new BufferedImage(got.getWidth(), got.getHeight(), BufferedImage.TYPE_INT_RGB);
-        int[][] off = new int[got.getHeight() / TILE + 1][got.getWidth() / TILE + 1];
-        for (int y = 0; y < got.getHeight(); y++) {
-            for (int x = 0; x < got.getWidth(); x++) {
-                int by = offBy(expected.getRGB(x, y), got.getRGB(x, y));
-                difference.setRGB(x, y, by > CHANNEL_OFF_MAX ? 0xffffff : by * 0x0a0a0a);
-                off[y / TILE][x / TILE] += by > CHANNEL_OFF_MAX ? 1 : 0;
-            }
-        }
-        int worst = Arrays.stream(off).flatMapToInt(Arrays::stream).max().orElse(0);
-        if (worst > OFF_IN_TILE_MAX) {
-            write(got, actual);
-            File out = ACTUALS.resolve(name + ".difference.png").toFile();
-            ImageIO.write(difference, "png", out);
+        PictureDifference difference = PictureDifference.of(expected, got, null);
+        if (difference.isVisible()) {
+            Picture.write(got, actual);
+            Path out = ACTUALS.resolve(name + ".difference.png");
+            Picture.write(difference.picture(), out);
             fail(
-                    name
-                            + ": %d pixels of a tile of %d × %d differ from the golden; see %s and %s"
-                                    .formatted(worst, TILE, TILE, actual, out));
+                    "%s: %d pixels of one tile differ from the golden; see %s and %s"
+                            .formatted(name, difference.pixelsInTile(), actual, out));
         }
-    }
-
-    private static void write(BufferedImage image, Path file) throws IOException {
-        Files.createDirectories(file.getParent());
-        ImageIO.write(image, "png", file.toFile());
     }
 
     /// The picture so many pixels wide, each the mean of those that it stands for.
@@ -141,13 +119,5 @@ public final class Golden {
             y += tallest + GAP;
         }
         return sheet;
-    }
-
-    private static int offBy(int one, int other) {
-        int most = 0;
-        for (int shift = 0; shift <= 16; shift += 8) {
-            most = Math.max(most, Math.abs((one >> shift & 0xff) - (other >> shift & 0xff)));
-        }
-        return most;
     }
 }

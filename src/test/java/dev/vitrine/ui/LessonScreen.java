@@ -12,7 +12,6 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Welcome;
 import dev.vitrine.ui.stage.RecordContents;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -24,12 +23,10 @@ import java.util.Set;
 /// The lesson view without a cluster. It shows moments of lessons. On the JavaFX thread.
 final class LessonScreen {
     private final VitrineWindow window;
-    private final StageLayout stage = new StageLayout();
 
     LessonScreen(int width, int height) {
         window = CannedWindow.of(width, height, 100, false, WindowPreferences.Look.LIGHT);
         window.layout().shownProperty().set(true);
-        window.layout().stage().setSource(stage);
         window.layout().stage().setTravelMs(0);
     }
 
@@ -48,9 +45,7 @@ final class LessonScreen {
 
     void show(Lesson lesson, LessonMoment moment, Snapshot snapshot, RecordContents contents) {
         show(lesson, moment);
-        stage.setOptions(window.layout().options());
-        stage.setContents(contents);
-        stage.setReceived(moment::newest);
+        window.layout().setRecords(contents, moment::newest);
         window.layout().follow(moment.aim());
         window.layout().show(snapshot, snapshot.atMs());
         CannedWindow.settle(window);

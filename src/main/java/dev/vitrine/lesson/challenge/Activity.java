@@ -87,7 +87,7 @@ public final class Activity {
             sinceMs = nowMs;
             errorsBefore = errors(now);
         }
-        boolean hasFaults = cluster.faults().stream().anyMatch(Fault.OfLinks.class::isInstance);
+        boolean hasFaults = hasLinkFaults();
         if (!hasFaults) {
             String busy = busy(now);
             if (!busy.isEmpty()) {
@@ -96,6 +96,15 @@ public final class Activity {
         }
         long stillMs = hasFaults ? STILL_WITH_FAULTS_MS * factor : STILL_MS + processingMs();
         return nowMs - sinceMs < stillMs ? texts.say(PanelText.CLIENTS_WORK) : "";
+    }
+
+    /// Whether something is left to do that the cluster can do, however long it has been still.
+    public boolean isBusy(Snapshot now) {
+        return !hasLinkFaults() && !busy(now).isEmpty();
+    }
+
+    private boolean hasLinkFaults() {
+        return cluster.faults().stream().anyMatch(Fault.OfLinks.class::isInstance);
     }
 
     private String busy(Snapshot now) {

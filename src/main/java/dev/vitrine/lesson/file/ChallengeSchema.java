@@ -91,7 +91,7 @@ final class ChallengeSchema {
     ///
     /// @param step the schema of a lesson's step
     static ObjectSchema testStep(ObjectSchema step) {
-        List<String> parts = List.of("narrate", "let", "act", "wait", "expect");
+        List<String> parts = List.of("narrate", "let", "act", "wait", "expect", "varies");
         return object(
                 "testStep",
                 "a step of a test",

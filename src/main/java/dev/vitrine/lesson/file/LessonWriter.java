@@ -173,6 +173,9 @@ public final class LessonWriter {
         if (step.guidance().running()) {
             json.put("running", true);
         }
+        if (step.guidance().varies()) {
+            json.put("varies", true);
+        }
         texts(json, "introduces", step.guidance().introduces().stream().map(Term::word).toList());
         text(json, "repeat", step.guidance().repeat());
         text(json, "notes", step.guidance().notes());

@@ -572,6 +572,12 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                             "Whether the cluster continues while the step waits for the student."
                                     + " Default: false."),
                     field(
+                            "varies",
+                            new Truth(),
+                            "Whether the stage after the step differs from run to run, for example"
+                                + " because a producer keeps sending. Then play --compare checks"
+                                + " only the texts. Default: false."),
+                    field(
                             "introduces",
                             TERMS,
                             "The terms that the step explains. From here on the picture shows"

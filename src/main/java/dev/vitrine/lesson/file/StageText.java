@@ -58,6 +58,7 @@ public enum StageText {
     DISK_FAILED("disk failed"),
     BROKER_FAILED("failed"),
     ADVERTISES("advertises :%s"),
+    ADVERTISES_OTHER_PORT("advertises another port"),
 
     ADD_BROKER("Add a broker"),
     ADD_PARTITIONS("Give %s %s partitions"),

@@ -77,6 +77,7 @@ final class StepReader {
                                 ? condition(fields, "yourTurnUntil", symbols)
                                 : null,
                         fields.truth("running", false),
+                        fields.truth("varies", false),
                         terms(fields, "introduces"),
                         fields.text("repeat", ""),
                         fields.text("notes", ""),

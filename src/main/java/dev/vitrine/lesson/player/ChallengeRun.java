@@ -13,7 +13,6 @@ import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
-import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;
 
 import java.util.ArrayList;
@@ -121,15 +120,10 @@ final class ChallengeRun {
     ///
     /// @throws LessonFailedException with one sentence if that takes too long
     void settle(Audience audience) throws InterruptedException {
-        List<String> sending = new ArrayList<>();
-        for (String client : workload.clients()) {
-            ProducerPlan plan = workload.producerPlan(client);
-            if (plan != null && plan.recordsPerSecond() > 0 && !workload.isPaused(client)) {
-                runner.perform(new Action.PauseClient(client), audience);
-                sending.add(client);
-            }
+        stopped = workload.sendingProducers();
+        for (String client : stopped) {
+            runner.perform(new Action.PauseClient(client), audience);
         }
-        stopped = sending;
         Activity activity = new Activity(cluster, workload, timings, audience.texts());
         String[] busy = {""};
         boolean isSettled =

@@ -92,7 +92,7 @@ public final class SnapshotFeed implements AutoCloseable {
     }
 
     /// Passes the present state and every later one to a listener, which must be fast.
-    void add(Consumer<Snapshot> listener) {
+    public void add(Consumer<Snapshot> listener) {
         synchronized (lock) {
             drain();
             listener.accept(projector.snapshot());

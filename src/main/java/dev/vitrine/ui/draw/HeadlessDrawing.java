@@ -18,12 +18,22 @@ public final class HeadlessDrawing {
     public static void start() {
         System.setProperty("glass.platform", "Headless");
         System.setProperty("prism.order", "sw");
+        // With its cache, JavaFX draws the edges of a border differently the second time.
+        System.setProperty("prism.disableRegionCaching", "true");
         try {
             Platform.startup(() -> {});
         } catch (IllegalStateException e) {
             // JavaFX runs already.
         }
         Platform.setImplicitExit(false);
+    }
+
+    /// Runs a task on the JavaFX thread, and waits until it is done.
+    public static void run(Runnable task) {
+        of(() -> {
+            task.run();
+            return true;
+        });
     }
 
     /// Draws on the JavaFX thread, and waits for the result.
@@ -33,7 +43,7 @@ public final class HeadlessDrawing {
                     .orTimeout(PICTURE_MS_MAX, TimeUnit.MILLISECONDS)
                     .join();
         } catch (CompletionException e) {
-            throw new IllegalStateException("the stage cannot be drawn", e);
+            throw new IllegalStateException("the picture cannot be drawn", e);
         }
     }
 }

@@ -54,11 +54,16 @@ public final class Picture {
     ///
     /// @throws IOException when the file cannot be written
     public static void write(Image image, Path file) throws IOException {
+        write(pixels(image), file);
+    }
+
+    /// As [#write(Image, Path)].
+    public static void write(BufferedImage image, Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder != null) {
             Files.createDirectories(folder);
         }
-        if (!ImageIO.write(pixels(image), "png", file.toFile())) {
+        if (!ImageIO.write(image, "png", file.toFile())) {
             throw new IOException("no PNG writer for " + file);
         }
     }

@@ -12,5 +12,6 @@
 ///    [DrawingAction], and [RecordHighlight] is what the user asked to see
 /// 5. `DrawingCanvas`: repaints only where `Damage` finds a change; `Painter`, `CellPainter` and
 ///    `Icons` paint the shapes
-/// 6. [OffscreenRenderer], [Picture] and [SvgPainter]: drawings without a window, and as files
+/// 6. [OffscreenRenderer], [Picture] and [SvgPainter]: drawings without a window, and as files;
+///    [HeadlessDrawing] starts JavaFX for them, and [PictureDifference] compares two pictures
 package dev.vitrine.ui.draw;

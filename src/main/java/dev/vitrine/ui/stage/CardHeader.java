@@ -174,7 +174,10 @@ final class CardHeader {
             framed(":" + node.brokerPort(), TextStyle.MONO, "port");
         }
         if (!node.isAdvertised() && options().explains(Term.ADVERTISED_ADDRESS)) {
-            String text = options().texts().say(StageText.ADVERTISES, node.advertisedPort());
+            String text =
+                    options().explains(Term.PORT)
+                            ? options().texts().say(StageText.ADVERTISES, node.advertisedPort())
+                            : options().texts().say(StageText.ADVERTISES_OTHER_PORT);
             if (hasRoom(width(text))) {
                 Tint edge = Tint.of(Ink.WARNING);
                 badge("advertised-", text, text, Ink.WARNING_TEXT, on, edge);

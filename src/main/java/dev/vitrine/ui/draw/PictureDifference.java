@@ -1,0 +1,54 @@
+package dev.vitrine.ui.draw;
+
+import org.jspecify.annotations.Nullable;
+
+import java.awt.image.BufferedImage;
+import java.util.Arrays;
+
+/// Compares two pictures of the same size, tile by tile. They differ if in one tile more than one
+/// pixel in a hundred is off by more than 8 of 255 in a channel. So a single wrong letter counts,
+/// however large the pictures are.
+///
+/// @param picture white where the two differ, and dark elsewhere
+/// @param pixels how many differ in all
+/// @param pixelsInTile how many differ in the worst tile
+public record PictureDifference(BufferedImage picture, int pixels, int pixelsInTile) {
+    /// The side of a tile, in pixels.
+    private static final int TILE = 32;
+
+    private static final int OFF_IN_TILE_MAX = TILE * TILE / 100;
+    private static final int CHANNEL_OFF_MAX = 8;
+
+    /// @param ignored an area that may differ; null for none
+    public static PictureDifference of(
+            BufferedImage one, BufferedImage other, @Nullable Box ignored) {
+        int width = one.getWidth();
+        int height = one.getHeight();
+        BufferedImage picture = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
+        int columns = Math.ceilDiv(width, TILE);
+        int[] tiles = new int[columns * Math.ceilDiv(height, TILE)];
+        for (int y = 0; y < height; y++) {
+            for (int x = 0; x < width; x++) {
+                boolean isIgnored = ignored != null && ignored.contains(x, y);
+                int by = isIgnored ? 0 : offBy(one.getRGB(x, y), other.getRGB(x, y));
+                picture.setRGB(x, y, by > CHANNEL_OFF_MAX ? 0xffffff : by * 0x0a0a0a);
+                tiles[y / TILE * columns + x / TILE] += by > CHANNEL_OFF_MAX ? 1 : 0;
+            }
+        }
+        return new PictureDifference(
+                picture, Arrays.stream(tiles).sum(), Arrays.stream(tiles).max().orElse(0));
+    }
+
+    /// Whether the two pictures count as different.
+    public boolean isVisible() {
+        return pixelsInTile > OFF_IN_TILE_MAX;
+    }
+
+    private static int offBy(int one, int other) {
+        int most = 0;
+        for (int shift = 0; shift <= 16; shift += 8) {
+            most = Math.max(most, Math.abs((one >> shift & 0xff) - (other >> shift & 0xff)));
+        }
+        return most;
+    }
+}
