@@ -1,5 +1,7 @@
 package dev.vitrine;
 
+import dev.vitrine.lesson.json.FileKind;
+import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
@@ -144,13 +146,22 @@ public final class Main implements Callable<Integer> {
             throw new CommandException(
                     path + " is a folder; to open the cluster stored in it, use --data");
         }
-        if (path.toString().endsWith(".json")) {
+        if (isMeantAsLesson(path)) {
             return spec.commandLine().execute("play", path.toString());
         }
         RecordingFile.check(path);
         checkDisplay("export " + path + " --events FILE writes its events as text");
         WindowLauncher.openRun(path);
         return 0;
+    }
+
+    /// `play` also explains an archive or a document.
+    private static boolean isMeantAsLesson(Path path) {
+        return switch (FileKind.of(path)) {
+            case GZIP -> false;
+            case ZIP, RICH_TEXT -> true;
+            case OTHER -> JsonFile.hasSuffix(path.toString());
+        };
     }
 
     /// @param instead a command that works without a window

@@ -3,6 +3,7 @@ package dev.vitrine;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -43,8 +44,12 @@ final class SchoolClass {
         sheets.add(sheet);
     }
 
+    /// The same for names that look the same: a computer can store `ü` as one character or two.
     private static String key(String name) {
-        return name.strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+        return Normalizer.normalize(name, Normalizer.Form.NFKC)
+                .strip()
+                .replaceAll("\\s+", " ")
+                .toLowerCase(Locale.ROOT);
     }
 
     private static Map<String, Entry> byStep(AnswerSheet sheet) {

@@ -18,8 +18,9 @@ public record LinkEnd(int node, String client) {
     /// All nodes and clients.
     public static final LinkEnd ANY = new LinkEnd(0, "");
 
-    /// A client id that can be written as one word.
-    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]+");
+    /// A client id that can be written as one word. Other signs of ASCII have a meaning in a fault.
+    private static final Pattern NAME =
+            Pattern.compile("[a-zA-Z0-9._\\-[^\\p{ASCII}\\p{Z}\\p{Cc}]]+");
 
     /// A node by its number; [#CLIENTS] for -1.
     public static LinkEnd of(int node) {

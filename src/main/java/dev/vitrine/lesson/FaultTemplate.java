@@ -12,6 +12,7 @@ import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.lesson.json.TypedText;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class FaultTemplate {
     /// @throws LessonFileException if the text is no fault or names something that does not exist
     public static FaultTemplate read(String source, Json.Str from, SymbolTable symbols) {
         List<Part> parts = new ArrayList<>();
-        String text = from.text();
+        String text = TypedText.withPlainSpaces(from.text());
         int position = 0;
         Operands operands = null;
         while (position < text.length()) {

@@ -7,14 +7,17 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The id of a record: its producer and its number, from 1. The record's value starts with it, so
 /// that any tool shows which record it is: `app#17`, or `app#17 2 pizzas` with its content.
 public record RecordId(String producer, long number) implements Comparable<RecordId> {
-    /// Bytes of a value that may contain an id.
-    private static final int ID_BYTES_MAX = 300;
+    /// Bytes of a value that may contain an id. A character of a name has at most three.
+    private static final int ID_BYTES_MAX = 3 * ProducerPlan.NAME_CHARS_MAX + 20;
 
-    private static final int DIGITS_MAX = 18;
+    /// What follows the producer's name.
+    private static final Pattern END = Pattern.compile("#(\\d{1,18})(?: |\\z)");
 
     /// The record's value: the id and the content, filled with dots up to the size.
     ///
@@ -36,19 +39,16 @@ public record RecordId(String producer, long number) implements Comparable<Recor
     static Optional<RecordId> of(byte[] value) {
         int length = Math.min(value.length, ID_BYTES_MAX);
         String text = new String(value, 0, length, StandardCharsets.UTF_8);
-        int end = text.indexOf(' ');
-        String id = end < 0 ? text : text.substring(0, end);
-        int hash = id.lastIndexOf('#');
-        int digits = id.length() - hash - 1;
-        if (hash < 1 || digits < 1 || digits > DIGITS_MAX) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(
-                    new RecordId(id.substring(0, hash), Long.parseLong(id.substring(hash + 1))));
-        } catch (NumberFormatException e) {
-            return Optional.empty();
-        }
+        Matcher end = END.matcher(text);
+        return end.find() && end.start() > 0
+                ? Optional.of(
+                        new RecordId(text.substring(0, end.start()), Long.parseLong(end.group(1))))
+                : Optional.empty();
+    }
+
+    /// Whether an id with this name would seem to end inside the name: `till #2 left#17`.
+    static boolean hasEnd(String name) {
+        return END.matcher(name + "#").find();
     }
 
     /// Reads the id of a record; null when no producer of this run sent it.

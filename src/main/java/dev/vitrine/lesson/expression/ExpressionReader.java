@@ -316,10 +316,8 @@ public final class ExpressionReader {
             checkBroker(start, parameter, computed);
             return new Argument.Computed(computed);
         }
-        while (position < text.length() && ",() ".indexOf(text.charAt(position)) < 0) {
-            position++;
-        }
-        String name = text.substring(start, position);
+        Collection<String> names = namesOf(parameter);
+        String name = readName(names);
         if (parameter == Function.Parameter.PARTITION) {
             return new Argument.OfPartition(partition(start, name));
         }
@@ -330,18 +328,6 @@ public final class ExpressionReader {
                     });
             return new Argument.OfName(name);
         }
-        Collection<String> names =
-                switch (parameter) {
-                    case TOPIC -> symbols.partitions().keySet();
-                    case PRODUCER -> symbols.producers();
-                    case CONSUMER -> symbols.consumers();
-                    case CLIENT -> symbols.clients();
-                    case KEY -> symbols.keys();
-                    case GROUP -> symbols.groups();
-                    case TRANSACTIONAL_ID -> symbols.transactionalIds();
-                    case PARTITION, API, ERROR, EXCEPTION, METRIC, BROKER, OFFSET, COUNT, SET ->
-                            throw new IllegalStateException(parameter.name());
-                };
         if (!names.contains(name)) {
             throw wrong(
                     start,
@@ -353,6 +339,40 @@ public final class ExpressionReader {
                             + SpellingSuggestion.hint(name, names));
         }
         return new Argument.OfName(name);
+    }
+
+    /// Empty for a parameter whose values the lesson does not name.
+    private Collection<String> namesOf(Function.Parameter parameter) {
+        return switch (parameter) {
+            case TOPIC -> symbols.partitions().keySet();
+            case PRODUCER -> symbols.producers();
+            case CONSUMER -> symbols.consumers();
+            case CLIENT -> symbols.clients();
+            case KEY -> symbols.keys();
+            case GROUP -> symbols.groups();
+            case TRANSACTIONAL_ID -> symbols.transactionalIds();
+            case PARTITION, API, ERROR, EXCEPTION, METRIC, BROKER, OFFSET, COUNT, SET -> List.of();
+        };
+    }
+
+    /// Reads one word, or a longer known name: that can contain spaces, commas and parentheses.
+    private String readName(Collection<String> known) {
+        int start = position;
+        while (!isEndOfName(position)) {
+            position++;
+        }
+        for (String name : known) {
+            if (text.startsWith(name, start) && isEndOfName(start + name.length())) {
+                position = Math.max(position, start + name.length());
+            }
+        }
+        return text.substring(start, position);
+    }
+
+    private boolean isEndOfName(int where) {
+        return where == text.length()
+                || Character.isSpaceChar(text.charAt(where))
+                || ",()".indexOf(text.charAt(where)) >= 0;
     }
 
     private void checkBroker(int where, Function.Parameter parameter, Expression computed) {
@@ -454,7 +474,7 @@ public final class ExpressionReader {
     }
 
     private void skipBlanks() {
-        while (position < text.length() && text.charAt(position) == ' ') {
+        while (position < text.length() && Character.isSpaceChar(text.charAt(position))) {
             position++;
         }
     }

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,7 +45,8 @@ import java.util.stream.Stream;
 public final class ActionReader {
     private static final List<String> COMMITS =
             Stream.of(Commit.values()).map(Commit::text).toList();
-    private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
+    private static final Pattern NOT_IN_TOPIC = Pattern.compile("[^A-Za-z0-9._-]\\p{M}*");
+    private static final int TOPIC_CHARS_MAX = 249;
 
     private final String source;
 
@@ -126,13 +128,20 @@ public final class ActionReader {
 
     private static String topicName(SchemaFields fields, String field) {
         String name = fields.text(field);
-        if (!TOPIC.matcher(name).matches()) {
+        Matcher illegal = NOT_IN_TOPIC.matcher(name);
+        if (illegal.find()) {
             throw fields.wrong(
                     field,
                     "\""
                             + name
-                            + "\" is not a topic name: use only letters, digits, dots, dashes and"
-                            + " underscores");
+                            + "\" is not a topic name: Kafka allows only the letters a to z and A"
+                            + " to Z, digits, dots, dashes and underscores, so not \""
+                            + illegal.group()
+                            + "\"");
+        }
+        if (name.length() > TOPIC_CHARS_MAX) {
+            throw fields.wrong(
+                    field, "a topic name has at most " + TOPIC_CHARS_MAX + " characters");
         }
         return name;
     }

@@ -3,6 +3,7 @@ package dev.vitrine.lesson.file;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.json.Json;
+import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
 
@@ -169,12 +170,11 @@ public final class LessonLibrary {
 
     private static boolean isLesson(Path file) {
         String name = String.valueOf(file.getFileName());
-        return name.endsWith(".json") && !OTHER_FILES.contains(name);
+        return JsonFile.hasSuffix(name) && !OTHER_FILES.contains(name);
     }
 
     private static String idOf(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return name.substring(0, name.length() - ".json".length());
+        return JsonFile.withoutSuffix(String.valueOf(file.getFileName()));
     }
 
     /// The ids of the lessons, in the order of their files.

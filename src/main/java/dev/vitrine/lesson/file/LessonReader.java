@@ -14,11 +14,9 @@ import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.json.Json;
+import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,18 +50,7 @@ public final class LessonReader {
 
     /// @throws LessonFileException if the file cannot be read
     static String textOf(Path file) {
-        String name = String.valueOf(file.getFileName());
-        try {
-            if (Files.size(file) > FILE_BYTES_MAX) {
-                throw new LessonFileException(
-                        name, "a lesson file has at most " + FILE_BYTES_MAX + " bytes");
-            }
-            return Files.readString(file);
-        } catch (CharacterCodingException e) {
-            throw new LessonFileException(name, "the file is not text in UTF-8");
-        } catch (IOException e) {
-            throw new LessonFileException(name, "the file cannot be read: " + e.getMessage());
-        }
+        return JsonFile.text(file, FILE_BYTES_MAX);
     }
 
     /// @param name the name of the file, for error messages and the id
@@ -79,8 +66,7 @@ public final class LessonReader {
     /// @param warnings gets a sentence with its position for each text whose braces contain no
     ///   expression
     static Lesson read(String name, Json json, Consumer<String> warnings) {
-        String id = name.endsWith(".json") ? name.substring(0, name.length() - 5) : name;
-        return new LessonReader(name, warnings).lesson(id, json);
+        return new LessonReader(name, warnings).lesson(JsonFile.withoutSuffix(name), json);
     }
 
     private Lesson lesson(String id, Json json) {

@@ -201,7 +201,16 @@ final class SchemaFields {
                         + ", expected a whole number from "
                         + min
                         + " to "
-                        + max);
+                        + max
+                        + unquote(value));
+    }
+
+    /// The end of a message about `"3"` in place of `3`; empty for other values.
+    private static String unquote(Json value) {
+        return value instanceof Json.Str(Json.At _, String text)
+                        && text.matches("[\\d.]+|true|false")
+                ? ", without quotation marks"
+                : "";
     }
 
     double number(String name, double defaultValue) {
@@ -216,7 +225,13 @@ final class SchemaFields {
                 return number;
             }
         }
-        throw wrong(name, "found " + value.describe() + ", expected a number from 0 to " + max);
+        throw wrong(
+                name,
+                "found "
+                        + value.describe()
+                        + ", expected a number from 0 to "
+                        + max
+                        + unquote(value));
     }
 
     boolean truth(String name, boolean defaultValue) {
@@ -227,7 +242,8 @@ final class SchemaFields {
         if (value instanceof Json.Bool(Json.At _, boolean isTrue)) {
             return isTrue;
         }
-        throw wrong(name, "found " + value.describe() + ", expected true or false");
+        throw wrong(
+                name, "found " + value.describe() + ", expected true or false" + unquote(value));
     }
 
     // ---- settings ------------------------------------------------------------------------------

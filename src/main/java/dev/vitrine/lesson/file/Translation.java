@@ -33,7 +33,10 @@ record Translation(Map<String, String> texts) {
                                 field.value().at(),
                                 "found " + field.value().describe() + ", expected a text");
                     }
-                    texts.put(english, there);
+                    // A translator leaves empty what is still to do.
+                    if (!there.isBlank()) {
+                        texts.put(english, there);
+                    }
                 });
         return new Translation(texts);
     }

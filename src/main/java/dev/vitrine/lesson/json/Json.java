@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,6 +20,12 @@ public sealed interface Json {
 
     /// A position in a file. Both numbers start at 1.
     record At(int line, int column) {
+        /// @param offset in characters, from 0
+        static At of(String text, int offset) {
+            String[] lines = text.substring(0, offset).split("\r\n|\r|\n", -1);
+            return new At(lines.length, lines[lines.length - 1].length() + 1);
+        }
+
         public At plus(int columns) {
             return new At(line, column + columns);
         }
@@ -57,44 +64,36 @@ public sealed interface Json {
         };
     }
 
+    /// Also reads comments, a comma after the last entry, and invisible characters ([TypedText]).
+    ///
     /// @throws LessonFileException if the text is not valid JSON or exceeds one of the limits above
     static Json parse(String source, String text) {
-        // Some editors write a byte order mark before the text.
-        String content = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        String content = TypedText.asJson(text);
         try (JsonParser parser = FACTORY.createParser(content)) {
-            if (parser.nextToken() == null) {
-                throw new LessonFileException(source, new At(1, 1), "the file is empty");
+            try {
+                return whole(source, parser);
+            } catch (JsonProcessingException e) {
+                throw SyntaxMistake.of(source, content, parser, e);
             }
-            Json whole = value(source, parser);
-            At after = at(parser);
-            if (parser.nextToken() != null) {
-                throw new LessonFileException(
-                        source, at(parser), "unexpected text after the last closing brace");
-            }
-            if (!(whole instanceof Obj)) {
-                throw new LessonFileException(source, after, "expected an object in braces");
-            }
-            return whole;
-        } catch (JsonProcessingException e) {
-            JsonLocation where = e.getLocation();
-            At at =
-                    where == null
-                            ? new At(1, 1)
-                            : new At(
-                                    Math.max(1, where.getLineNr()),
-                                    Math.max(1, where.getColumnNr()));
-            throw new LessonFileException(source, at, "this is not valid JSON: " + reason(e));
         } catch (IOException e) {
             throw new LessonFileException(source, "the file cannot be read: " + e.getMessage());
         }
     }
 
-    private static String reason(JsonProcessingException e) {
-        String message = String.valueOf(e.getOriginalMessage());
-        int more = message.indexOf("\n");
-        // Jackson adds a remark about its configuration to the second position.
-        return (more < 0 ? message : message.substring(0, more))
-                .replaceAll("\\[Source: [^;]*; ([^\\]]*)\\]", "$1");
+    private static Json whole(String source, JsonParser parser) throws IOException {
+        if (parser.nextToken() == null) {
+            throw new LessonFileException(source, new At(1, 1), "the file is empty");
+        }
+        Json whole = value(source, parser);
+        At after = at(parser);
+        if (parser.nextToken() != null) {
+            throw new LessonFileException(
+                    source, at(parser), "unexpected text after the last closing brace");
+        }
+        if (!(whole instanceof Obj)) {
+            throw new LessonFileException(source, after, "expected an object in braces");
+        }
+        return whole;
     }
 
     private static Json value(String source, JsonParser parser) throws IOException {
@@ -136,6 +135,7 @@ public sealed interface Json {
 
     JsonFactory FACTORY =
             JsonFactory.builder()
+                    .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
                                     .maxNestingDepth(DEPTH_MAX)

@@ -9,14 +9,14 @@ public final class LessonFileException extends RuntimeException {
     private final int column;
 
     public LessonFileException(String source, Json.At at, String sentence) {
-        super(source + ":" + at.line() + ":" + at.column() + ": " + sentence);
+        super(source + ":" + at.line() + ":" + at.column() + ": " + TypedText.visible(sentence));
         this.line = at.line();
         this.column = at.column();
     }
 
     /// For a file that cannot be read, so that there is no line to name.
     public LessonFileException(String source, String sentence) {
-        super(source + ": " + sentence);
+        super(source + ": " + TypedText.visible(sentence));
         this.line = 1;
         this.column = 1;
     }

@@ -222,8 +222,8 @@ final class LessonReaderTest {
         assertThatExceptionOfType(LessonFileException.class)
                 .isThrownBy(() -> LessonReader.read("small.json", "{\n  \"title\": \"T\"\n"))
                 .withMessage(
-                        "small.json:3:1: this is not valid JSON: Unexpected end-of-input: expected"
-                                + " close marker for Object (start marker at line: 1, column: 1)");
+                        "small.json:3:1: this is not valid JSON: the file ends, but the { in line 1"
+                                + " is not closed");
     }
 
     @Test
