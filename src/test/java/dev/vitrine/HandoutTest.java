@@ -87,6 +87,33 @@ final class HandoutTest {
     }
 
     @Test
+    void questionsCanBeAnsweredAndLookedUpOnPaper() throws IOException {
+        String second =
+                """
+                "narrate": "This line is the high watermark.", "introduces": ["high watermark"],
+                "ask": { "question": "Who leads then?", "choices": [
+                  { "answer": "The same broker.", "rightIf": "brokersDown() == 0" },
+                  { "answer": "Nobody.", "rightIf": "brokersDown() == 1" }
+                ] },
+                "yourTurn"\
+                """;
+        Files.writeString(
+                lesson,
+                LESSON.replace("\"yourTurn\"", second)
+                        .replace("Only one", "Orders <b>&</b> offsets"));
+
+        assertThat(run("handout", lesson + "", "--lang", "en", "-o", "-")).as(err + "").isZero();
+        assertThat(out.toString())
+                .contains(
+                        "<div class=\"step\"><p>This line is the high watermark.</p>\n"
+                                + "<label class=\"picture\">")
+                .contains(
+                        "<h3>Question 2</h3>\n<p class=\"asked\">Who leads then?</p>\n"
+                                + "<p class=\"right\">b. Nobody.</p>")
+                .doesNotContain("<h2>Orders");
+    }
+
+    @Test
     void pageIsInTheLanguageOfTheLesson() {
         assertThat(run("handout", lesson + "", "--lang", "de", "-o", "-")).isZero();
         assertThat(out.toString())

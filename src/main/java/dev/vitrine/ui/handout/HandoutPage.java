@@ -67,7 +67,7 @@ public final class HandoutPage {
                     html.close("section");
                 }
                 chapter = step.chapter();
-                html.open("section").text("h2", lesson.chapters().get(chapter - 1).title());
+                html.open("section").text("h2", heading(chapter));
             }
             question += step.question().isQuestion() ? 1 : 0;
             write(step, question);
@@ -79,6 +79,12 @@ public final class HandoutPage {
         words();
         answers();
         return html.close("main").close("body").close("html").toString();
+    }
+
+    /// Empty for a first chapter that would repeat the lesson's title.
+    private String heading(int chapter) {
+        String title = lesson.chapters().get(chapter - 1).title();
+        return chapter == 1 && title.equals(lesson.title()) ? "" : title;
     }
 
     private static String style() {
@@ -95,15 +101,18 @@ public final class HandoutPage {
     // ---- steps ---------------------------------------------------------------------------------
 
     private void write(PlayedStep step, int number) {
-        html.text("p", step.narration());
-        figure(step.before());
         if (step.question().isQuestion()) {
+            // On paper a question stays on one page with the text that it refers to.
+            html.open("div", "class", "step").text("p", step.narration());
+            picture(step.before());
             ask(step.question(), number);
             turn(step);
+            html.close("div");
             html.open("details").text("summary", say("The answer"));
             answer(step);
             html.close("details");
         } else {
+            html.text("p", step.narration());
             turn(step);
             html.text("p", step.explanation());
             figure(step.after());
@@ -159,8 +168,18 @@ public final class HandoutPage {
 
     private void figure(@Nullable Figure figure) {
         if (figure != null) {
-            html.open("figure")
-                    .open("div", "class", "picture")
+            html.open("figure");
+            picture(figure);
+            html.text("figcaption", figure.caption()).close("figure");
+        }
+    }
+
+    /// A phone shows the whole picture. A tap sets the checkbox, which enlarges it without a
+    /// script.
+    private void picture(@Nullable Figure figure) {
+        if (figure != null) {
+            html.open("label", "class", "picture")
+                    .open("input", "type", "checkbox")
                     .open(
                             "svg",
                             "viewBox",
@@ -172,9 +191,7 @@ public final class HandoutPage {
                     .open("use", "href", "#" + id(figure))
                     .close("use")
                     .close("svg")
-                    .close("div")
-                    .text("figcaption", figure.caption())
-                    .close("figure");
+                    .close("label");
         }
     }
 
@@ -218,7 +235,9 @@ public final class HandoutPage {
         if (!asked.isEmpty()) {
             html.open("section", "class", "answers").text("h2", say("Answers"));
             for (int place = 0; place < asked.size(); place++) {
-                html.open("div", "class", "answer").text("h3", say("Question %s", place + 1));
+                html.open("div", "class", "answer")
+                        .text("h3", say("Question %s", place + 1))
+                        .text("p", asked.get(place).question().text(), "class", "asked");
                 answer(asked.get(place));
                 html.close("div");
             }

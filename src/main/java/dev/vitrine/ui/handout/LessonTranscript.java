@@ -27,6 +27,7 @@ public final class LessonTranscript implements Audience {
     private final String key;
     private final List<PlayedStep> steps = new ArrayList<>();
     private int chapter;
+    private boolean introducesTerms;
     private String narration = "";
     private @Nullable Figure before;
     private Asked question = Asked.NOTHING;
@@ -82,6 +83,7 @@ public final class LessonTranscript implements Audience {
 
     @Override
     public void onStep(String number, Step step) {
+        introducesTerms = !step.guidance().introduces().isEmpty();
         narration = "";
         before = null;
         question = Asked.NOTHING;
@@ -105,6 +107,9 @@ public final class LessonTranscript implements Audience {
         boolean isFirst = steps.stream().noneMatch(step -> step.question().isQuestion());
         if (isFirst) {
             before = stage.draw(say("The cluster before the first question"));
+        } else if (introducesTerms) {
+            // The text points at the new thing: "this line is the high watermark".
+            before = stage.draw(asked.text());
         }
         return OptionalLong.empty();
     }
@@ -123,9 +128,12 @@ public final class LessonTranscript implements Audience {
                         ? offered.stream().map(Question.Choice::text).toList()
                         : List.of();
         String right =
-                asked instanceof Question.OfBroker
-                        ? say("Broker %s", verdict.right())
-                        : verdict.text();
+                switch (asked) {
+                    case Question.OfBroker _ -> say("Broker %s", verdict.right());
+                    case Question.OfChoice _ ->
+                            (char) ('a' + verdict.right()) + ". " + verdict.text();
+                    case Question.OfNumber _ -> verdict.text();
+                };
         question = new Asked(asked.text(), choices, right);
     }
 

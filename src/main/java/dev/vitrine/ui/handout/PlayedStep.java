@@ -23,6 +23,7 @@ record PlayedStep(
         String variation) {
     /// @param text empty if the step asks nothing
     /// @param choices empty if the answer is a number or a broker
+    /// @param right the answer; a choice with its letter
     record Asked(String text, List<String> choices, String right) {
         static final Asked NOTHING = new Asked("", List.of(), "");
 
