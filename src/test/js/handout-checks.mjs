@@ -1,0 +1,126 @@
+// Reads one hand-out as a student does: on a phone, and printed on A4.
+
+import { execFile } from 'node:child_process'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+
+const PHONE = { width: 360, height: 740 }
+
+// Returns the defects as sentences, and how many questions, pictures and pages there are. Writes
+// NAME.png and NAME.pdf beside NAME.html.
+export async function inspect (browser, file) {
+  const context = await browser.newContext({ viewport: PHONE, isMobile: true, hasTouch: true, offline: true })
+  try {
+    const page = await context.newPage()
+    const address = pathToFileURL(file).href
+    const defects = []
+    page.on('pageerror', error => defects.push(`script error: ${error.message}`))
+    page.on('console', message => {
+      if (['error', 'warning'].includes(message.type())) {
+        defects.push(`the console says: ${message.text()}`)
+      }
+    })
+    page.on('request', request => {
+      if (request.url() !== address) {
+        defects.push(`a request leaves the file: ${request.url()}`)
+      }
+    })
+    await page.goto(address)
+
+    const questions = await page.locator('.question').count()
+    const pictures = await page.locator('.shapes > defs > g').count()
+    const answers = await page.locator('details').evaluateAll(all =>
+      all.map(each => [...each.querySelectorAll('p')].map(text => text.textContent).join(' ')))
+    if (answers.length !== questions) {
+      defects.push(`there are ${questions} questions and ${answers.length} answers`)
+    }
+    defects.push(...await unfoldAnswers(page))
+    defects.push(...await overflow(page))
+    defects.push(...await missingPictures(page, 'on the phone'))
+    await page.screenshot({ path: file.replace(/html$/, 'png'), fullPage: true })
+    defects.push(...await enlargePictures(page))
+
+    const pages = await print(page, file.replace(/html$/, 'pdf'))
+    defects.push(...await missingPictures(page, 'on paper'))
+    defects.push(...await answersOnPaper(page, answers, pages))
+    return { defects, questions, pictures, pages: pages.length }
+  } finally {
+    await context.close()
+  }
+}
+
+// Each answer is hidden until the student taps it.
+async function unfoldAnswers (page) {
+  const defects = []
+  if (await page.locator('.right:visible').count() > 0) {
+    defects.push('an answer is not folded on the screen')
+  }
+  for (const [place, answer] of (await page.locator('details:not([open])').elementHandles()).entries()) {
+    await (await answer.$('summary')).tap()
+    if (!await (await answer.$('.right'))?.isVisible()) {
+      defects.push(`a tap does not show answer ${place + 1}`)
+    }
+  }
+  return defects
+}
+
+async function overflow (page) {
+  const width = await page.evaluate(() => document.documentElement.scrollWidth)
+  return width > PHONE.width ? [`the page is ${width} pixels wide, and the phone ${PHONE.width}`] : []
+}
+
+// The phone shows each picture whole. A tap makes it large enough to read, and not the page.
+async function enlargePictures (page) {
+  const widths = () => page.locator('.picture:visible > svg').evaluateAll(all => all.map(svg => svg.getBoundingClientRect().width))
+  if ((await widths()).some(width => width > PHONE.width)) {
+    return ['a picture is cut off on the phone']
+  }
+  await page.locator('.picture:visible').first().tap()
+  const [enlarged] = await widths()
+  return enlarged < 2 * PHONE.width ? ['a tap does not enlarge a picture'] : overflow(page)
+}
+
+// Each picture of the file is shown somewhere, and no frame is empty.
+function missingPictures (page, where) {
+  return page.evaluate(where => {
+    const shown = [...document.querySelectorAll('.picture use')].filter(use => use.closest('.picture').checkVisibility())
+    const defined = [...document.querySelectorAll('.shapes > defs > g')]
+    const isDrawn = use => use.getBoundingClientRect().width > 0 && document.querySelector(`${use.href.baseVal} text`)
+    return [
+      ...shown.length ? [] : ['there is no picture'],
+      ...shown.filter(use => !isDrawn(use)).map(use => `${use.href.baseVal} is empty`),
+      ...defined.filter(each => !shown.some(use => use.href.baseVal === `#${each.id}`)).map(each => `#${each.id} is missing`)
+    ].map(defect => `${defect} ${where}`)
+  }, where)
+}
+
+// Returns the text of each page.
+async function print (page, pdf) {
+  await page.emulateMedia({ media: 'print' })
+  await page.pdf({ path: pdf, format: 'A4', preferCSSPageSize: true })
+  const { stdout } = await promisify(execFile)('pdftotext', ['-raw', '-enc', 'UTF-8', pdf, '-'])
+  return stdout.split('\f').slice(0, -1)
+}
+
+// The answers begin on a page of their own, so that a teacher can keep them back.
+async function answersOnPaper (page, answers, pages) {
+  if (answers.length === 0) {
+    return []
+  }
+  const [heading] = await page.locator('.answers h2').allTextContents()
+  const first = pages.findIndex(text => text.startsWith(`${heading}\n`))
+  if (first < 1) {
+    return ['the answers do not begin on a page of their own']
+  }
+  const after = letters(pages.slice(first).join(''))
+  const isBesideQuestion = await page.locator('details:visible').count() > 0
+  return [
+    ...isBesideQuestion ? ['an answer is printed beside its question'] : [],
+    ...answers.flatMap((answer, place) => after.includes(letters(answer)) ? [] : [`answer ${place + 1} is missing on paper`])
+  ]
+}
+
+// A PDF has its own line breaks and ligatures.
+function letters (text) {
+  return text.normalize('NFKC').replace(/[^\p{L}\p{N}]/gu, '')
+}
