@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 const PHONE = { width: 360, height: 740 }
 
 // Returns the defects as sentences, and how many questions, pictures and pages there are. Writes
-// NAME.png and NAME.pdf beside NAME.html.
+// NAME.png and NAME.pdf beside NAME.html. Throws if the page cannot be used at all.
 export async function inspect (browser, file) {
   const context = await browser.newContext({ viewport: PHONE, isMobile: true, hasTouch: true, offline: true })
   try {
@@ -26,6 +26,11 @@ export async function inspect (browser, file) {
       }
     })
     await page.goto(address)
+    // Playwright's taps miss on a page that is too wide.
+    const [tooWide] = await overflow(page)
+    if (tooWide) {
+      throw new Error(tooWide)
+    }
 
     const questions = await page.locator('.question').count()
     const pictures = await page.locator('.shapes > defs > g').count()
