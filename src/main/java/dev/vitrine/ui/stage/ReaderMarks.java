@@ -135,6 +135,12 @@ final class ReaderMarks {
             PartitionView view =
                     content.snapshot().partition(lag.id().topic(), lag.id().partition());
             ReplicaView log = view == null ? null : view.log(view.leader());
+            if (log != null
+                    && position.next() < log.logStartOffset()
+                    && lag.committed() >= log.logStartOffset()) {
+                // It has jumped over deleted records, and has read nothing since.
+                return lag.committed();
+            }
             long next = log == null ? position.next() : log.afterMarkers(position.next());
             return content.firstOnTheWay(lag.id(), owner.name(), next);
         }

@@ -2,6 +2,9 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.event.Event;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Box;
@@ -12,10 +15,12 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,18 +57,21 @@ class ReadersOnTheStageTest {
     }
 
     private static Drawing draw(ClusterScript script) {
+        return draw(script, new StageLayout());
+    }
+
+    private static Drawing draw(ClusterScript script, StageLayout stage) {
         return Fx.on(() ->
-                new StageLayout()
-                        .draw(
-                                new DrawingInput(
-                                        script.snapshot(),
-                                        script.nowMs(),
-                                        1_280,
-                                        800,
-                                        DrawingView.TRAVEL_MS,
-                                        null,
-                                        Theme.DARK.palette()),
-                                new FontMeasure()));
+                stage.draw(
+                        new DrawingInput(
+                                script.snapshot(),
+                                script.nowMs(),
+                                1_280,
+                                800,
+                                DrawingView.TRAVEL_MS,
+                                null,
+                                Theme.DARK.palette()),
+                        new FontMeasure()));
     }
 
     /// Whether a wire leaves a broker's card to the right.
@@ -75,6 +83,22 @@ class ReadersOnTheStageTest {
                                 && wire.x1() == card.right()
                                 && card.y() < wire.y1()
                                 && wire.y1() < card.bottom());
+    }
+
+    /// The consumer read three records. Later ones were deleted, and `auto.offset.reset=latest`
+    /// moved it to the end.
+    @Test
+    void readerThatHasSkippedDeletedRecordsReadsNextAtItsCommittedOffset() {
+        script.grow("payments", 0, 10);
+        script.emit(new Event.LogStartMoved(1, script.nowMs(), "payments", 0, 5));
+        script.commit("accounting", new TopicPartition("payments", 0), 10);
+        StageLayout stage = new StageLayout();
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        stage.setContents(new CannedRecords().reads("accounting", "accounting", 3));
+
+        DrawnElement mark = draw(script, stage).fact("reads-payments-0-accounting");
+
+        assertThat(mark.text()).isEqualTo("accounting reads next: 10");
     }
 
     @Test
