@@ -2,11 +2,18 @@ package dev.vitrine.workload;
 
 /// Checks client names. A name is the client id, which in Kafka is any text. It is also the start
 /// of a [RecordId].
-final class ClientNames {
+public final class ClientNames {
+    /// The length of the longest name.
+    public static final int CHARS_MAX = 100;
+
     private ClientNames() {}
 
-    static void check(String kind, String name, int charsMax) {
-        String advice = advice(name, charsMax);
+    public static boolean isValid(String name) {
+        return advice(name).isEmpty();
+    }
+
+    static void check(String kind, String name) {
+        String advice = advice(name);
         if (!advice.isEmpty()) {
             throw new WorkloadException(
                     "\"" + name + "\" is not a valid " + kind + " name: " + advice);
@@ -14,9 +21,9 @@ final class ClientNames {
     }
 
     /// Empty for a valid name.
-    private static String advice(String name, int charsMax) {
-        if (name.isEmpty() || name.length() > charsMax) {
-            return "use 1 to " + charsMax + " characters";
+    private static String advice(String name) {
+        if (name.isEmpty() || name.length() > CHARS_MAX) {
+            return "use 1 to " + CHARS_MAX + " characters";
         }
         // Kafka's clients trim their settings, so the client would have another id.
         if (!name.equals(name.strip())) {

@@ -35,7 +35,6 @@ public record ConsumerPlan(
         Failures failures,
         Output output,
         Map<String, String> settings) {
-    public static final int NAME_CHARS_MAX = 100;
     public static final int TOPICS_MAX = 20;
     public static final long PROCESSING_MS_MAX = 600_000;
 
@@ -119,7 +118,7 @@ public record ConsumerPlan(
     public ConsumerPlan {
         topics = List.copyOf(topics);
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
-        ClientNames.check("consumer", name, NAME_CHARS_MAX);
+        ClientNames.check("consumer", name);
         if (topics.isEmpty() || topics.size() > TOPICS_MAX) {
             throw new WorkloadException(
                     "a consumer reads 1 to " + TOPICS_MAX + " topics, not " + topics.size());
@@ -132,10 +131,10 @@ public record ConsumerPlan(
                             + processingMs);
         }
         if (!failures.deadLetterTopic().isEmpty()) {
-            ClientNames.check("producer", name + ERRORS, NAME_CHARS_MAX);
+            ClientNames.check("producer", name + ERRORS);
         }
         if (!output.topic().isEmpty()) {
-            ClientNames.check("producer", name + RESULTS, NAME_CHARS_MAX);
+            ClientNames.check("producer", name + RESULTS);
         }
         if (output.isTransactional() && (group.isEmpty() || commit != Commit.AUTO)) {
             throw new WorkloadException(

@@ -30,7 +30,6 @@ public record ProducerPlan(
         int recordBytes,
         double recordsPerSecond,
         Map<String, String> settings) {
-    public static final int NAME_CHARS_MAX = 100;
     public static final int KEYS_MAX = 1_000;
     public static final int CONTENT_CHARS_MAX = 200;
     public static final int RECORD_BYTES_MAX = 1_000_000;
@@ -51,7 +50,7 @@ public record ProducerPlan(
                     "a producer has at most " + KEYS_MAX + " values, not " + values.size());
         }
         values.forEach(ProducerPlan::checkContent);
-        ClientNames.check("producer", name, NAME_CHARS_MAX);
+        ClientNames.check("producer", name);
         if (!ACKS.contains(acks)) {
             throw new WorkloadException("acks must be 0, 1 or all, not \"" + acks + "\"");
         }

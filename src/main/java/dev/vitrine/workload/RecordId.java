@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// that any tool shows which record it is: `app#17`, or `app#17 2 pizzas` with its content.
 public record RecordId(String producer, long number) implements Comparable<RecordId> {
     /// Bytes of a value that may contain an id. A character of a name has at most three.
-    private static final int ID_BYTES_MAX = 3 * ProducerPlan.NAME_CHARS_MAX + 20;
+    private static final int ID_BYTES_MAX = 3 * ClientNames.CHARS_MAX + 20;
 
     /// What follows the producer's name.
     private static final Pattern END = Pattern.compile("#(\\d{1,18})(?: |\\z)");

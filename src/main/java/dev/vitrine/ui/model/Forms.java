@@ -265,7 +265,7 @@ public final class Forms {
 
     private static Optional<String> refusalOfClient(
             Snapshot snapshot, String kind, String name, String topic) {
-        Optional<String> ofName = Naming.rejection(kind, name);
+        Optional<String> ofName = Naming.rejectionOfClient(name);
         if (ofName.isPresent()) {
             return ofName;
         }

@@ -2,6 +2,8 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.workload.ClientNames;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -10,7 +12,17 @@ import java.util.function.Predicate;
 final class Naming {
     private Naming() {}
 
-    /// The error for a name, if any.
+    /// The error for the name of a producer or consumer, if any.
+    static Optional<String> rejectionOfClient(String name) {
+        return ClientNames.isValid(name)
+                ? Optional.empty()
+                : Optional.of(
+                        say(
+                                "A name has 1 to %s characters, and no # before a number.",
+                                ClientNames.CHARS_MAX));
+    }
+
+    /// The error for the name of a topic or a group, if any.
     ///
     /// @param kind of the thing with this name
     static Optional<String> rejection(String kind, String name) {

@@ -6,6 +6,8 @@ import dev.vitrine.projection.snapshot.Snapshot;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+
 /// What is suggested does; what does not is refused in a sentence.
 final class FormsTest {
     private final Snapshot healthy = Canned.exhibit("healthy").snapshot();
@@ -30,6 +32,19 @@ final class FormsTest {
     void clientsNeedATopic() {
         assertThat(Forms.Producer.suggested(empty).rejection(empty))
                 .contains("Add a topic first, then a producer for it.");
+    }
+
+    @Test
+    void clientNameIsAnyTextThatALessonAllows() {
+        for (String name : List.of("Küche 2", "🍕 (old)", "x".repeat(100))) {
+            assertThat(new Forms.Producer(name, "orders", "all", 1, "", 0).rejection(healthy))
+                    .isEmpty();
+            assertThat(new Forms.Consumer(name, "kitchen", "orders").rejection(healthy)).isEmpty();
+        }
+        for (String name : List.of("", "till #2 left", "x".repeat(101))) {
+            assertThat(new Forms.Producer(name, "orders", "all", 1, "", 0).rejection(healthy))
+                    .hasValueSatisfying(text -> assertThat(text).contains("1 to 100 characters"));
+        }
     }
 
     @Test

@@ -17,10 +17,9 @@ class LimitsTest {
     /// Limits of what is entered, not of what is kept.
     private static final Set<String> OF_INPUT =
             Set.of(
-                    "workload.ProducerPlan.NAME_CHARS_MAX",
+                    "workload.ClientNames.CHARS_MAX",
                     "workload.ProducerPlan.RECORD_BYTES_MAX",
                     "workload.ProducerPlan.RECORDS_PER_SECOND_MAX",
-                    "workload.ConsumerPlan.NAME_CHARS_MAX",
                     "workload.ConsumerPlan.TOPICS_MAX",
                     "workload.ConsumerPlan.PROCESSING_MS_MAX",
                     "workload.ProducerPlan.KEYS_MAX",
