@@ -207,9 +207,11 @@ final class Play implements Callable<Integer> {
         }
         if (!outcome.broken().isEmpty()) {
             long missed = wrong.stream().filter(each -> !each.reached()).count();
-            err.printf(
-                    "The lesson stopped before %s could be checked: %s.%n",
-                    Quantity.of(missed, "fact"), outcome.broken());
+            String when =
+                    missed == 0
+                            ? ""
+                            : " before " + Quantity.of(missed, "fact") + " could be checked";
+            err.printf("The lesson stopped%s: %s.%n", when, outcome.broken());
         }
         err.flush();
     }

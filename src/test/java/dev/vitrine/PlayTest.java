@@ -95,7 +95,7 @@ final class PlayTest {
         int exit = run("play", wrong + "", "--headless", "--check");
 
         assertThat(exit).isEqualTo(1);
-        assertThat(err.toString()).contains("hold takes two different ends");
+        assertThat(err.toString()).startsWith("The lesson stopped: hold takes two different ends");
         assertThat(out.toString()).contains("The lesson stopped: hold takes two different ends");
     }
 
