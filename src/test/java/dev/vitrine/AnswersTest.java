@@ -63,6 +63,30 @@ final class AnswersTest {
     }
 
     @Test
+    void sumsUpAClassOfThirty() throws IOException {
+        String[] files = new String[30];
+        for (int student = 0; student < files.length; student++) {
+            String number = student < 17 ? "3" : student < 26 ? "5" : "7";
+            boolean saysYes = student % 3 != 0;
+            files[student] =
+                    sheet(
+                            "Student " + student,
+                            answer("1.2", number, number.equals("3")),
+                            answer("2.1", saysYes ? "yes" : "no", saysYes));
+        }
+
+        assertThat(answers(files)).as(err.toString()).isZero();
+
+        assertThat(out.toString())
+                .startsWith("Answers of 30 students")
+                .containsSubsequence(
+                        "17 of 30",
+                        "most common wrong answer: 5 (9)",
+                        "20 of 30",
+                        "most common wrong answer: no (10)");
+    }
+
+    @Test
     void severalFilesOfOneStudentCountOnce() throws IOException {
         String first = sheet("Ann", answer("1.1", "5", false));
         String later = sheet("later", "ann ", answer("1.1", "5", false), answer("1.2", "7", true));

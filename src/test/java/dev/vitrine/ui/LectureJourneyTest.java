@@ -31,13 +31,8 @@ final class LectureJourneyTest {
     private LessonModel lesson;
 
     @Test
-    void speakerTeachesWithAClicker() {
-        Path file = LESSONS.find("first-record").orElseThrow();
-        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false);
-        try (OpenWindow opened = OpenWindow.with(start, LESSONS)) {
-            open = opened;
-            lesson = opened.window().lesson();
-            Await.until("the first step", this::waits);
+    void speakerTeachesOnTwoScreens() {
+        teach(() -> {
             beginsOnTwoScreens();
             goesOnToTheQuestion();
             letsTheClassVote();
@@ -46,7 +41,42 @@ final class LectureJourneyTest {
             freezesTheCluster();
             losesAScreen();
             leaves();
+        });
+    }
+
+    @Test
+    void sameKeysWorkOnOneScreen() {
+        teach(() -> {
+            beginsOnOneScreen();
+            goesOnToTheQuestion();
+            letsTheClassVote();
+            makesTheScreenDark();
+            goesTwoStepsBack();
+            freezesTheCluster();
+            leaves();
+        });
+    }
+
+    private void teach(Runnable journey) {
+        Path file = LESSONS.find("first-record").orElseThrow();
+        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false);
+        try (OpenWindow opened = OpenWindow.with(start, LESSONS)) {
+            open = opened;
+            lesson = opened.window().lesson();
+            Await.until("the first step", this::waits);
+            moveToTheCorner();
+            journey.run();
         }
+    }
+
+    /// JavaFX's headless platform does not clip. When the full screen ends, it may copy a last
+    /// frame of that size to the window's old place, and fails if that reaches beyond the screen.
+    private void moveToTheCorner() {
+        Fx.on(() -> {
+            window().setX(0);
+            window().setY(0);
+            return true;
+        });
     }
 
     private boolean waits() {
@@ -74,6 +104,13 @@ final class LectureJourneyTest {
 
     private Stage window() {
         return (Stage) open.window().scene().getWindow();
+    }
+
+    private void beginsOnOneScreen() {
+        Fx.on(() -> open.window().lecture().screens().setAll(PROJECTOR));
+        open.robot.type(KeyCode.F5);
+        Await.until("the full screen", () -> window().isFullScreen());
+        assertThat(Fx.on(() -> speaker())).as("the class must not see the notes").isEmpty();
     }
 
     private void beginsOnTwoScreens() {
@@ -118,7 +155,10 @@ final class LectureJourneyTest {
     private void makesTheScreenDark() {
         open.robot.write(".");
         Await.until("darkness", () -> open.node("#darkness").isVisible());
-        assertThat(Fx.on(() -> speakerReads("#speaker-state"))).isEqualTo("The screen is dark.");
+        if (Fx.on(() -> open.window().lecture().screens().size()) > 1) {
+            assertThat(Fx.on(() -> speakerReads("#speaker-state")))
+                    .isEqualTo("The screen is dark.");
+        }
         open.robot.type(KeyCode.PAGE_DOWN);
         Await.until("light", () -> !open.node("#darkness").isVisible());
         assertThat(Fx.on(() -> isAt(2, 1))).as("nobody misses a step").isTrue();
