@@ -87,7 +87,7 @@ public final class ReasonText {
                     damaged(damage, found, expected);
 
             case Reason.LeaderHasOtherRecords _ -> "its leader has other records from there on";
-            case Reason.TooFewInSync _ -> "fewer are in sync than";
+            case Reason.TooFewInSync _ -> "fewer replicas are in sync than";
             case Reason.BatchTooLarge _ -> "a batch is larger than";
 
             case Reason.MemberSessionTimedOut _ -> "no heartbeat for";

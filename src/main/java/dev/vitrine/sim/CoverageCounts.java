@@ -75,7 +75,7 @@ final class CoverageCounts {
             return String.format(
                     Locale.ROOT,
                     "%d starts, %d power losses, %d quorum elections, %d partition elections,"
-                            + " %d truncations, %d in-sync sets shrunk, %d grown, %d rebalances,"
+                            + " %d truncations, %d ISRs shrunk, %d grown, %d rebalances,"
                             + " %d steps of consumers, %d moves, %d compactions, %d deletions,"
                             + " %d records acknowledged, %d read, %d transactions committed,"
                             + " %d aborted, %d producers fenced",

@@ -201,10 +201,7 @@ final class Invariants implements World.Observer {
     void compareAll() {
         seen.values().forEach(node -> node.compared.clear());
         checkAll();
-        require(
-                !view.hasWeak(),
-                "a replica that lost data leaves the in-sync set",
-                view.weakCopies());
+        require(!view.hasWeak(), "a replica that lost data leaves the ISR", view.weakCopies());
         promises.checkNothingLost();
     }
 
@@ -253,13 +250,13 @@ final class Invariants implements World.Observer {
         }
     }
 
-    private void leadsQuorum(int term, int node) {
-        Integer other = quorumLeaders.putIfAbsent(term, node);
+    private void leadsQuorum(int epoch, int node) {
+        Integer other = quorumLeaders.putIfAbsent(epoch, node);
         require(
                 other == null || other == node,
                 "the quorum has one leader in an epoch",
                 "epoch ",
-                term,
+                epoch,
                 ": ",
                 other,
                 " and ",

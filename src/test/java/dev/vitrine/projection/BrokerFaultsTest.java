@@ -119,7 +119,7 @@ class BrokerFaultsTest extends EventsByHand {
         emit(new Event.NodeEnded(2, now, Event.Ending.DISK_FAILED, "No space left on device"));
         assertThat(node(2).state()).isEqualTo(NodeState.DISK_FAILED);
         assertThat(lastLine().text())
-                .isEqualTo("broker 2 ended, since its disk failed: No space left on device");
+                .isEqualTo("broker 2 stopped because its disk failed: No space left on device");
         CauseChain why = why(new Subject.OfNode(2));
         assertThat(kinds(why)).containsExactly(Kind.NODE, Kind.FAULT);
         assertThat(why.links().getLast().text()).isEqualTo("the disk of broker 2 is full");

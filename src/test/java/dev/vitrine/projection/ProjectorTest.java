@@ -534,7 +534,7 @@ class ProjectorTest {
                 .endsWith(
                         "orders-0 has no leader, epoch 1",
                         "orders-0 in sync: nobody",
-                        "orders-0 not in sync, but with all that is committed: 2, 3");
+                        "orders-0 eligible leader replicas: 2, 3");
     }
 
     @Test
@@ -598,7 +598,7 @@ class ProjectorTest {
     void controllerIsTheOneOfTheNewestTermUntilItGivesUp() {
         startNodes(2);
         assertThat(told(role(1, Event.QuorumRole.CANDIDATE)))
-                .isEqualTo("PLAIN broker 1 asks to be controller in epoch 4");
+                .isEqualTo("PLAIN broker 1 is a candidate for controller in epoch 4");
         emit(role(1, Event.QuorumRole.LEADER));
         assertThat(told(new Event.ControllerActivated(1, now, 4)))
                 .isEqualTo("GOOD broker 1 is the controller, epoch 4");
@@ -640,8 +640,8 @@ class ProjectorTest {
                                 + " older than retention.ms = 5000");
         assertThat(told(new Event.DuplicateBatchReceived(1, now, "orders", 0, 12, 14)))
                 .isEqualTo(
-                        "PLAIN broker 1 recognises a batch of orders-0: offsets 12 to 14 came again"
-                                + " and are not stored twice");
+                        "PLAIN broker 1 ignores a duplicate batch in orders-0: offsets 12 to 14 are"
+                                + " already stored");
         assertThat(orders().suppressedBatches()).isEqualTo(1);
 
         emit(new Event.ReplicaDeleted(2, now, "orders", 0));
@@ -699,7 +699,7 @@ class ProjectorTest {
         assertThat(told(moving(List.of(1, 2, 3, 4), List.of(4), List.of(1), 1)))
                 .isEqualTo("PLAIN orders-0 moves: adding 4, removing 1");
         assertThat(told(moving(List.of(2, 3, 4), List.of(), List.of(), 2)))
-                .isEqualTo("PLAIN orders-0 lies on brokers 2, 3, 4");
+                .isEqualTo("PLAIN orders-0 has replicas on brokers 2, 3, 4");
     }
 
     private Event moving(

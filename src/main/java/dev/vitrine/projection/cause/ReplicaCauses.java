@@ -50,12 +50,7 @@ final class ReplicaCauses implements Copyable {
                 e.atMs(),
                 Kind.PROPOSAL,
                 new Subject.OfPartition(e.topic(), e.partition()),
-                "broker "
-                        + e.node()
-                        + " proposes the in-sync set "
-                        + Reasons.ids(e.isr())
-                        + " for "
-                        + id,
+                "broker " + e.node() + " proposes the ISR " + Reasons.ids(e.isr()) + " for " + id,
                 e.why(),
                 cause,
                 new ChangeKey.InSyncSetProposed(id));
@@ -133,7 +128,7 @@ final class ReplicaCauses implements Copyable {
                 e.atMs(),
                 Kind.TRUNCATION,
                 new Subject.OfPartition(e.topic(), e.partition()),
-                id + " is compacted: of each key only the last record stays",
+                id + " is compacted: only the last record of each key stays",
                 Reason.NONE,
                 ClusterChange.UNKNOWN);
         changes.effect(new ChangeEffect.LogCompacted());

@@ -181,9 +181,8 @@ final class ClientInvariants {
                                     + (newest == null ? -1 : newest.offset)
                                     + " was committed last, and broker "
                                     + e.node()
-                                    + " finds "
-                                    + e.offset()
-                                    + " from before");
+                                    + " finds the older offset "
+                                    + e.offset());
         }
 
         @Override
@@ -254,8 +253,7 @@ final class ClientInvariants {
                         new Subject.OfClient(e.client()),
                         "records of "
                                 + e.client()
-                                + " are not checked, because it has also run with other acks than"
-                                + " all");
+                                + " are not checked, because it did not always use acks=all");
             }
         }
 

@@ -124,7 +124,7 @@ final class Durability implements Copyable {
                     known,
                     "broker "
                             + now.leader()
-                            + " came to lead it, epoch "
+                            + " became its leader in epoch "
                             + now.leaderEpoch()
                             + ", and was neither in sync nor eligible");
         }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /// Invariants of the metadata quorum.
 final class QuorumInvariants {
-    /// Terms, and offsets of the metadata log, that are remembered for comparison.
+    /// Epochs, and offsets of the metadata log, that are remembered for comparison.
     static final int REMEMBERED_MAX = 2_000;
 
     private QuorumInvariants() {}
@@ -26,7 +26,7 @@ final class QuorumInvariants {
 
     private static final class OneController extends InvariantCheck {
         private final QuorumDurability disks;
-        private final TreeMap<Integer, Integer> byTerm = new TreeMap<>();
+        private final TreeMap<Integer, Integer> byEpoch = new TreeMap<>();
 
         OneController(QuorumDurability disks) {
             super(
@@ -40,9 +40,9 @@ final class QuorumInvariants {
         void see(Event event) {
             if (event instanceof Event.ControllerActivated e) {
                 if (!disks.promises()) {
-                    byTerm.clear();
+                    byEpoch.clear();
                 }
-                Integer other = byTerm.putIfAbsent(e.term(), e.node());
+                Integer other = byEpoch.putIfAbsent(e.term(), e.node());
                 require(
                         other == null || other == e.node(),
                         e.atMs(),
@@ -54,7 +54,7 @@ final class QuorumInvariants {
                                         + other
                                         + " and node "
                                         + e.node());
-                limit(byTerm);
+                limit(byEpoch);
             }
         }
     }
@@ -83,8 +83,7 @@ final class QuorumInvariants {
                         exempt(
                                 e.atMs(),
                                 new Subject.OfNode(Durability.wiped(e)),
-                                "what its voters have not applied again is not checked, because "
-                                        + disks.whyNot());
+                                "metadata is not compared for now, because " + disks.whyNot());
                     }
                 }
                 case Event.MetadataApplied e -> applied(e);

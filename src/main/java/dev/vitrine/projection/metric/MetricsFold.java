@@ -43,7 +43,7 @@ public final class MetricsFold implements Copyable {
     private static final String TOPICS = "kafka.server:type=BrokerTopicMetrics,name=%s";
     private static final String NETWORK = "kafka.network:type=RequestMetrics,name=%s";
     private static final String LAST_SECOND = "in the last whole second";
-    private static final String LAST_MINUTE = "in the last minute, a second";
+    private static final String LAST_MINUTE = "per second, over the last minute";
 
     /// Kafka's metrics of partitions count these, too.
     private static final String INTERNAL = ", internal topics included";
@@ -302,7 +302,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "UnderReplicatedPartitions",
                 REPLICA,
-                "partitions whose in-sync set misses a replica, of all brokers together" + INTERNAL,
+                "partitions with a replica that is not in sync, on all brokers" + INTERNAL,
                 counts.underReplicated,
                 "",
                 tone(counts.underReplicated, Tone.WARNING),
@@ -311,7 +311,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "UnderMinIsrPartitionCount",
                 REPLICA,
-                "partitions with fewer in sync than min.insync.replicas, where acks=all fails"
+                "partitions where acks=all fails: the ISR is smaller than min.insync.replicas"
                         + INTERNAL,
                 counts.underMinIsr,
                 "",
@@ -321,7 +321,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "OfflinePartitionsCount",
                 CONTROLLER,
-                "partitions that nobody leads" + INTERNAL,
+                "partitions without a leader" + INTERNAL,
                 counts.offline,
                 "",
                 tone(counts.offline, Tone.BAD),
@@ -330,7 +330,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "ActiveControllerCount",
                 CONTROLLER,
-                "nodes that are the active controller, of all together: 1 is right",
+                "the number of active controllers, which should be 1",
                 controller.isKnown() ? 1 : 0,
                 "",
                 // A cluster that starts misses nobody yet.
@@ -341,7 +341,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "PreferredReplicaImbalanceCount",
                 CONTROLLER,
-                "partitions that their preferred replica does not lead" + INTERNAL,
+                "partitions whose leader is not the preferred one" + INTERNAL,
                 counts.imbalanced,
                 "",
                 Tone.PLAIN,
@@ -356,7 +356,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "IsrShrinksPerSec",
                 REPLICA,
-                "in-sync sets that lost a member " + LAST_MINUTE,
+                "partitions that lost an in-sync replica " + LAST_MINUTE,
                 perSecond(shrinks, nowMs),
                 "/s",
                 Tone.PLAIN,
@@ -365,7 +365,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "IsrExpandsPerSec",
                 REPLICA,
-                "in-sync sets that won a member " + LAST_MINUTE,
+                "partitions that gained an in-sync replica " + LAST_MINUTE,
                 perSecond(expands, nowMs),
                 "/s",
                 Tone.PLAIN,
@@ -384,7 +384,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "UncleanLeaderElectionsPerSec",
                 STATS,
-                "of these, to a replica that was not in sync " + LAST_MINUTE,
+                "unclean leader elections " + LAST_MINUTE,
                 uncleanly,
                 "/s",
                 uncleanly > 0 ? Tone.BAD : Tone.PLAIN,
@@ -432,7 +432,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "TotalTimeMs Produce",
                 NETWORK.formatted("TotalTimeMs,request=Produce"),
-                "from taking Produce to answering it, 99th percentile " + LAST_SECOND,
+                "time to answer a Produce request, 99th percentile " + LAST_SECOND,
                 last == null ? Metric.UNKNOWN : last.produce().p99(),
                 "ms",
                 Tone.PLAIN,
@@ -441,7 +441,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "TotalTimeMs Fetch",
                 NETWORK.formatted("TotalTimeMs,request=FetchConsumer"),
-                "from taking a client's Fetch to answering it, the wait for records included, 99th"
+                "time to answer a client's Fetch request, including the wait for records, 99th"
                         + " percentile "
                         + LAST_SECOND,
                 last == null ? Metric.UNKNOWN : last.fetch().p99(),
@@ -462,9 +462,7 @@ public final class MetricsFold implements Copyable {
                     "records-lag-max " + group.name(),
                     "kafka.consumer:type=consumer-fetch-manager-metrics,client-id=*"
                             + " records-lag-max",
-                    "records between a partition's high watermark and the commit of group "
-                            + group.name()
-                            + ", the most of any partition",
+                    "the largest lag of group " + group.name() + " in one partition",
                     most,
                     "",
                     Tone.PLAIN,

@@ -162,7 +162,7 @@ public final class ClientMetadataFold implements Copyable {
             }
             MemberView member = groups.member(group, memberId);
             List<TopicPartition> truth = member == null ? List.of() : member.assignment();
-            String words = member == null ? NOTHING + ", it is no member" : text(truth);
+            String words = member == null ? NOTHING + ", it is not a member" : text(truth);
             compare(
                     OF_ASSIGNMENT,
                     About.ASSIGNMENT,

@@ -134,7 +134,7 @@ public final class NodesFold implements Copyable {
                     case STOPPED -> " stopped";
                     case KILLED -> " was killed";
                     case POWER_LOST -> " lost power: what was not flushed is gone";
-                    case DISK_FAILED -> " ended, since its disk failed: " + event.detail();
+                    case DISK_FAILED -> " stopped because its disk failed: " + event.detail();
                     case FAILED -> " failed: " + event.detail();
                 };
         live(event.node(), event.atMs(), state);
@@ -163,7 +163,7 @@ public final class NodesFold implements Copyable {
                     event.atMs(),
                     Tone.PLAIN,
                     new Subject.OfNode(event.node()),
-                    text(event.node()) + " asks to be controller in epoch " + event.term());
+                    text(event.node()) + " is a candidate for controller in epoch " + event.term());
         }
     }
 
@@ -213,9 +213,9 @@ public final class NodesFold implements Copyable {
                 event.atMs(),
                 event.fenced() ? Tone.WARNING : Tone.GOOD,
                 new Subject.OfNode(event.broker()),
-                "the controller "
-                        + (event.fenced() ? "fences " : "lets in ")
-                        + text(event.broker()));
+                event.fenced()
+                        ? "the controller fences " + text(event.broker())
+                        : text(event.broker()) + " joined the cluster");
     }
 
     public void unregistered(Event.BrokerUnregistered event) {

@@ -98,7 +98,7 @@ final class PartitionFold implements Copyable {
                     about,
                     id
                             + (moving.isEmpty()
-                                    ? " lies on brokers " + numbers(now.replicas())
+                                    ? " has replicas on brokers " + numbers(now.replicas())
                                     : " moves: " + moving));
         }
         if (!now.isr().equals(isr)) {
@@ -114,7 +114,7 @@ final class PartitionFold implements Copyable {
                     now.atMs(),
                     Tone.PLAIN,
                     about,
-                    id + " not in sync, but with all that is committed: " + numbers(now.elr()));
+                    id + " eligible leader replicas: " + numbers(now.elr()));
         }
     }
 

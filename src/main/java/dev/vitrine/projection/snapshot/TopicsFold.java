@@ -205,17 +205,17 @@ public final class TopicsFold implements Copyable {
         PartitionFold partition = topic.partition(event.partition());
         partition.duplicateReceived();
         touch(topic, partition);
-        tellOfReplica(
+        emitOfReplica(
                 event.topic(),
                 event.partition(),
                 event.node(),
                 event.atMs(),
-                " recognises a batch of ",
+                " ignores a duplicate batch in ",
                 ": offsets "
                         + event.baseOffset()
                         + " to "
                         + event.lastOffset()
-                        + " came again and are not stored twice");
+                        + " are already stored");
     }
 
     public void highWatermarkMoved(Event.HighWatermarkMoved event) {
@@ -268,7 +268,7 @@ public final class TopicsFold implements Copyable {
     }
 
     public void segmentDeleted(Event.SegmentDeleted event) {
-        tellOfReplica(
+        emitOfReplica(
                 event.topic(),
                 event.partition(),
                 event.node(),
@@ -283,7 +283,7 @@ public final class TopicsFold implements Copyable {
                 event.partition(),
                 event.node(),
                 replica -> replica.compacted(event.toOffset()));
-        tellOfReplica(
+        emitOfReplica(
                 event.topic(),
                 event.partition(),
                 event.node(),
@@ -291,14 +291,14 @@ public final class TopicsFold implements Copyable {
                 " compacts ",
                 " up to offset "
                         + event.toOffset()
-                        + ": of "
+                        + ": from "
                         + event.bytesBefore()
-                        + " bytes "
+                        + " to "
                         + event.bytesAfter()
-                        + " stay");
+                        + " bytes");
     }
 
-    private void tellOfReplica(
+    private void emitOfReplica(
             String name, int index, int node, long atMs, String does, String detail) {
         Topic topic = topics.get(name);
         if (topic != null && !topic.isInternal()) {

@@ -77,9 +77,9 @@ public record ConfigWarnings(Snapshot snapshot, Map<String, String> brokerSettin
                     new Finding(
                             say("acks=all may mean one copy"),
                             say(
-                                    "When the other replicas have left the in-sync set, only the"
-                                        + " leader stores new records. They are lost if its disk"
-                                        + " fails, even if they were acknowledged.")));
+                                    "When the other replicas have left the ISR, only the leader"
+                                        + " stores new records. They are lost if its disk fails,"
+                                        + " even if they were acknowledged.")));
         }
         if (replicas == 1) {
             findings.add(

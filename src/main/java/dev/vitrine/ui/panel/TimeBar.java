@@ -332,7 +332,7 @@ public final class TimeBar extends HBox {
     private static String text(Goal goal) {
         return switch (goal) {
             case ELECTION -> say("Next election");
-            case IN_SYNC -> say("Next change of an in-sync set");
+            case IN_SYNC -> say("Next change of in-sync replicas");
             case REBALANCE -> say("Next rebalance");
             case PRODUCE -> say("Next Produce request");
         };

@@ -202,7 +202,9 @@ final class InvariantsTest {
         commit(1, 8, 950, false);
         commit(2, 5, 900, true);
         assertOnlyViolated(
-                "commits-stay", "orders-0: offset 8 was committed last", "broker 2 finds 5");
+                "commits-stay",
+                "orders-0: offset 8 was committed last",
+                "broker 2 finds the older offset 5");
     }
 
     @Test
@@ -230,7 +232,10 @@ final class InvariantsTest {
         commit(3, 10, 700, true);
         assertThat(violated()).isEmpty();
         commit(1, 8, 900_000, true);
-        assertOnlyViolated("commits-stay", "offset 10 was committed last", "broker 1 finds 8");
+        assertOnlyViolated(
+                "commits-stay",
+                "offset 10 was committed last",
+                "broker 1 finds the older offset 8");
     }
 
     @Test
@@ -256,7 +261,7 @@ final class InvariantsTest {
                 .extracting(InvariantResult.Exempt::text)
                 .containsExactly(
                         "the groups that __consumer_offsets-0 keeps are not checked, because broker"
-                                + " 2 came to lead it, epoch 1, and was neither in sync nor"
+                                + " 2 became its leader in epoch 1, and was neither in sync nor"
                                 + " eligible");
     }
 
@@ -302,7 +307,8 @@ final class InvariantsTest {
         producer("all");
         lose();
         assertThat(violated()).isEmpty();
-        assertNotJudged("orders-0", "broker 2 came to lead it, epoch 5, and was neither in sync");
+        assertNotJudged(
+                "orders-0", "broker 2 became its leader in epoch 5, and was neither in sync");
     }
 
     @Test
@@ -419,7 +425,7 @@ final class InvariantsTest {
         producer("all");
         lose();
         assertThat(violated()).isEmpty();
-        assertNotJudged("records of checkout", "other acks than all");
+        assertNotJudged("records of checkout", "did not always use acks=all");
     }
 
     private void assertNotJudged(String... words) {
@@ -584,7 +590,7 @@ final class InvariantsTest {
         assertThat(check("one-order").exempt())
                 .extracting(InvariantResult.Exempt::text)
                 .containsExactly(
-                        "what its voters have not applied again is not checked, because the disk of"
+                        "metadata is not compared for now, because the disk of"
                                 + " broker 1 was wiped, and with it its votes and its metadata"
                                 + " log");
         // It votes again in a term in which it has voted, and what only it and one other had is

@@ -106,7 +106,7 @@ class ClientMetadataTest {
         Stale stale = metadataOf().stale().getFirst();
         assertThat(stale.about()).isEqualTo(About.ASSIGNMENT);
         assertThat(stale.believed()).isEqualTo("orders-0");
-        assertThat(stale.truth()).isEqualTo("nothing, it is no member");
+        assertThat(stale.truth()).isEqualTo("nothing, it is not a member");
         assertThat(stale.sinceMs()).isEqualTo(4_000);
         now = 5_000;
         believes(1, Map.of(), "");

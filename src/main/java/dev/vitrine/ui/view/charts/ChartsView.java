@@ -283,7 +283,7 @@ public final class ChartsView implements View {
         String words =
                 switch (of.kind()) {
                     case LEADER -> say("leaders change");
-                    case IN_SYNC -> say("in-sync sets change");
+                    case IN_SYNC -> say("in-sync replicas change");
                     case FENCING -> "fencing";
                     default -> sentence(of.text());
                 };
