@@ -8,16 +8,19 @@ import dev.vitrine.fault.Fault;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -33,6 +36,8 @@ final class SimulationTest {
 
     /// How many seeds are tried to find one that catches a planted bug.
     private static final int SEEDS_TRIED = 400;
+
+    private static final String PLANTED_BUGS = "src/test/resources/planted-bugs.csv";
 
     @Test
     void clustersUnderFaultsKeepTheirPromises() throws Exception {
@@ -114,48 +119,33 @@ final class SimulationTest {
         }
     }
 
+    /// A new fault or a change to the engine changes what each seed does. `-Dseeds=write` replaces
+    /// the seeds that no longer catch their bug.
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    ACK_BEFORE_REPLICATION | 1..3   | no record acknowledged with acks=all is lost
-                    COMMITS_TOO_FAR        | 1..4   | a group continues from an offset that it committed
-                    SKIPS_FIRST_BATCH      | 1..2   | a reader gets every committed record
-                    DELETES_WHAT_IS_COMMITTED | 1..2 | only records that may be deleted are deleted
-                    TREATS_ALL_STOPS_AS_CLEAN | 78..78 | all replicas have the same committed records
-                    NO_TRUNCATION          | 2..5   | all replicas have the same committed records
-                    VOTES_FOR_EVERYONE     | 10..13 | the quorum has one leader in an epoch
-                    NO_DUPLICATE_DETECTION | 2..3   | an idempotent producer's record is stored once
-                    MISCOUNTS_SEQUENCES    | 2..3   | a leader knows its producers' sequences
-                    COMMITS_OLD_OFFSETS    | 1..2   | a committed offset is never lost
-                    TWO_OWNERS             | 8..13  | in the window: a partition has one owner in a group
-                    FIRST_PARTITIONS_FOR_ALL | 1..3   | a partition has one owner in a generation
-                    NO_CHECKSUMS           | 7..7   | all replicas have the same committed records
-                    FLUSHES_NOTHING        | 19..21 | a cluster recovers after its faults end
-                    IGNORES_ISOLATION      | 1..1   | the last stable offset does not pass an open transaction
-                    HIDES_ABORTS           | 1..1   | an aborted transaction is never visible
-                    ABORTS_INSTEAD         | 1..1   | in the window: a transaction has one outcome
-                    COMMITS_IN_PART        | 4..4   | a committed transaction is visible as a whole
-                    ABORTS_OUTPUTS         | 5..5   | no offset is committed without its outputs
-                    ABORTS_OFFSETS         | 5..5   | no output is visible without its offsets
-                    LOSES_MARKERS          | 1..1   | a marker ends one transaction
-                    FORGETS_FENCING        | 14..14   | a fenced producer's records are never visible
-                    FORGETS_PIPELINES      | 5..5   | a pipeline processes every input once
-                    TELLS_OLD_STABLE_OFFSETS | 1..1 | a leader's last stable offset does not decrease
-                    """)
-    void aPlantedBugIsCaughtByItsInvariant(PlantedBug bug, String seeds, String invariant) {
+    @CsvFileSource(files = PLANTED_BUGS, delimiter = '|')
+    void aPlantedBugIsCaughtByItsInvariant(PlantedBug bug, String seeds, String invariant)
+            throws IOException {
         String[] ends = seeds.split("\\.\\.");
-        long last = Long.parseLong(ends[1]);
-        boolean isCaught = false;
-        for (long seed = Long.parseLong(ends[0]); seed <= last && !isCaught; seed++) {
-            isCaught = catches(seed, bug, invariant);
+        if (LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[1]))
+                .anyMatch(seed -> catches(seed, bug, invariant))) {
+            return;
         }
-        if (!isCaught) {
-            fail(
-                    "Seeds %s do not catch %s, because a new fault changes what seeds draw. %s",
-                    seeds, bug, otherSeed(bug, invariant));
+        if (!"write".equals(System.getProperty("seeds"))) {
+            fail("Seeds %s no longer catch %s. -Dseeds=write looks for another seed.", seeds, bug);
         }
+        OptionalLong other =
+                LongStream.rangeClosed(1, SEEDS_TRIED)
+                        .filter(seed -> catches(seed, bug, invariant))
+                        .findFirst();
+        assertThat(other).as("a seed up to %d that catches %s", SEEDS_TRIED, bug).isPresent();
+        writeSeed(bug, other.getAsLong());
+    }
+
+    private static void writeSeed(PlantedBug bug, long seed) throws IOException {
+        Path file = Path.of(PLANTED_BUGS);
+        String row = "(?m)^" + bug + " *\\| *[\\d.]+";
+        Files.writeString(
+                file, Files.readString(file).replaceFirst(row, bug + " | " + seed + ".." + seed));
     }
 
     private static boolean catches(long seed, PlantedBug bug, String invariant) {
@@ -170,14 +160,6 @@ final class SimulationTest {
                     .hasMessageContaining("bin/vitrine simulate --seeds " + seed + ".." + seed);
             return e.invariant().equals(invariant);
         }
-    }
-
-    private static String otherSeed(PlantedBug bug, String invariant) {
-        return LongStream.rangeClosed(1, SEEDS_TRIED)
-                .filter(seed -> catches(seed, bug, invariant))
-                .mapToObj(seed -> "Seed " + seed + " does.")
-                .findFirst()
-                .orElse("Nor does any seed up to " + SEEDS_TRIED + ".");
     }
 
     private static List<Simulation.Result> runAll(List<Long> seeds) throws Exception {
