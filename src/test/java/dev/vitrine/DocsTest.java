@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /// Checks the links, names and commands in the documentation.
 class DocsTest {
     private static final Path SOURCES = Path.of("src/main/java/dev/vitrine");
+    private static final int SMALL_PACKAGE_FILES_MAX = 20;
 
     @Test
     void architecturePageNamesEveryPackage() throws IOException {
@@ -34,6 +35,29 @@ class DocsTest {
         }
         assertThat(firstOfEachMatch("ARCHITECTURE.md", "(?m)^\\| `([a-z]+)` \\|"))
                 .containsExactlyInAnyOrderElementsOf(rooms);
+    }
+
+    @Test
+    void largePackagesSayWhichClassesToRead() throws IOException {
+        List<Path> folders;
+        try (Stream<Path> all = Files.walk(SOURCES)) {
+            folders = all.filter(Files::isDirectory).toList();
+        }
+        for (Path folder : folders) {
+            List<String> files;
+            try (Stream<Path> all = Files.list(folder)) {
+                files =
+                        all.filter(Files::isRegularFile)
+                                .map(file -> file.getFileName().toString())
+                                .toList();
+            }
+            if (files.size() > SMALL_PACKAGE_FILES_MAX) {
+                String info = folder.resolve("package-info.java").toString();
+                assertThat(firstOfEachMatch(info, "[\\[`]([A-Z]\\w+)"))
+                        .as("the reading order in %s", info)
+                        .anyMatch(name -> files.contains(name + ".java"));
+            }
+        }
     }
 
     @Test
