@@ -57,7 +57,7 @@ public final class Controller {
     private final FeatureDecisions features;
 
     /// The epoch of the quorum in which this controller is active.
-    private int term = INACTIVE;
+    private int epoch = INACTIVE;
 
     /// The oldest request first. Empty while inactive.
     private final Deque<QueuedRequest<?>> queue = new ArrayDeque<>();
@@ -134,13 +134,14 @@ public final class Controller {
 
     // ---- inputs ---------------------------------------------------------------------------------
 
-    /// This node leads the quorum in epoch `term`. Its image has all records that were committed
-    /// before this epoch.
-    public void onActive(int term) {
-        Invariant.check(this.term == INACTIVE, "a controller becomes active once", this.term, term);
-        this.term = term;
+    /// This node leads the quorum in `epoch`. Its image has all records that were committed before
+    /// this epoch.
+    public void onActive(int epoch) {
+        Invariant.check(
+                this.epoch == INACTIVE, "a controller becomes active once", this.epoch, epoch);
+        this.epoch = epoch;
         sessions.restart(image, env.clock().nowMs());
-        events.accept(new Event.ControllerActivated(config.nodeId(), env.clock().nowMs(), term));
+        events.accept(new Event.ControllerActivated(config.nodeId(), env.clock().nowMs(), epoch));
         queue.addLast(
                 new QueuedRequest<>(new Request.FinalizeFeatures(), Long.MAX_VALUE, done -> {}));
         scheduleBalance();
@@ -156,7 +157,7 @@ public final class Controller {
         if (!active()) {
             return;
         }
-        term = INACTIVE;
+        epoch = INACTIVE;
         sessions.clear();
         List<QueuedRequest<?>> all = new ArrayList<>();
         if (pending != null) {
@@ -214,7 +215,7 @@ public final class Controller {
     }
 
     public boolean active() {
-        return term != INACTIVE;
+        return epoch != INACTIVE;
     }
 
     /// Submits a request. The answer comes exactly once, at once or later.
@@ -308,7 +309,8 @@ public final class Controller {
             return;
         }
         long lastOffset =
-                port.append(term, decision.records().stream().map(MetadataRecord::encode).toList());
+                port.append(
+                        epoch, decision.records().stream().map(MetadataRecord::encode).toList());
         if (lastOffset < 0) {
             rejectInactive(queued);
             onInactive();

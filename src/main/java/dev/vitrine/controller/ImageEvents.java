@@ -21,8 +21,8 @@ public final class ImageEvents {
         this.events = events;
     }
 
-    /// The record at `offset`, written in epoch `term`, has been replayed into the image.
-    public void replayed(long offset, int term, MetadataRecord record) {
+    /// The record at `offset`, written in `epoch`, has been replayed into the image.
+    public void replayed(long offset, int epoch, MetadataRecord record) {
         long atMs = clock.nowMs();
         switch (record) {
             case MetadataRecord.BrokerRegistered r -> {
@@ -60,7 +60,7 @@ public final class ImageEvents {
         }
         events.accept(
                 new Event.MetadataApplied(
-                        node, atMs, offset, term, record.type(), record.text(), record.why()));
+                        node, atMs, offset, epoch, record.type(), record.text(), record.why()));
     }
 
     private void emitFencing(int broker, long atMs) {

@@ -13,8 +13,8 @@ public interface RecordPort {
 
     /// Appends records as one batch: either all of them are committed, or none.
     ///
-    /// @param term the epoch in which the controller became active
+    /// @param epoch the epoch in which the controller became active
     /// @return the offset of the last record, or -1 when this node does not lead the quorum in that
     ///   epoch
-    long append(int term, List<byte[]> records);
+    long append(int epoch, List<byte[]> records);
 }

@@ -18,7 +18,7 @@ import java.util.List;
 /// Frames that pass at once are not recorded here. Belongs to the node's thread.
 final class Gate {
     /// The most frames that are handled one by one. Further frames wait until these have passed.
-    static final int PARKED_MAX = 256;
+    static final int WAITING_MAX = 256;
 
     /// The shortest delay of a frame while the time is slowed down. Without it the cluster would
     /// seem to stand still between messages that nobody sees.
@@ -113,31 +113,31 @@ final class Gate {
     }
 
     private final Owner owner;
-    private final List<Held> parked = new ArrayList<>();
+    private final List<Held> waiting = new ArrayList<>();
 
     Gate(Owner owner) {
         this.owner = owner;
     }
 
     boolean isEmpty() {
-        return parked.isEmpty();
+        return waiting.isEmpty();
     }
 
     /// Records the frames that wait, and reports those that cannot pass at once.
     void look(Iterable<ByteBuffer> frames, Conditions conditions) {
-        if (conditions.areClear() && parked.isEmpty()) {
+        if (conditions.areClear() && waiting.isEmpty()) {
             return;
         }
         int index = 0;
         long untilMs = 0;
         for (ByteBuffer frame : frames) {
-            if (index == PARKED_MAX) {
+            if (index == WAITING_MAX) {
                 return;
             }
-            if (index == parked.size()) {
-                parked.add(arrived(frame, conditions));
+            if (index == waiting.size()) {
+                waiting.add(arrived(frame, conditions));
             }
-            Held each = parked.get(index++);
+            Held each = waiting.get(index++);
             untilMs = later(untilMs, untilMs(each, conditions));
             if (untilMs != 0 && (each.number == 0 || each.toldUntilMs != untilMs)) {
                 if (each.number == 0) {
@@ -182,41 +182,41 @@ final class Gate {
 
     /// Whether a frame may pass when those before it have passed.
     boolean lets(int index, Conditions conditions) {
-        if (index >= parked.size()) {
-            return parked.isEmpty();
+        if (index >= waiting.size()) {
+            return waiting.isEmpty();
         }
-        Held frame = parked.get(index);
+        Held frame = waiting.get(index);
         return frame.swallowedBy == null && untilMs(frame, conditions) == 0;
     }
 
     /// Whether the user has delivered the first frame.
     boolean isHeadFree() {
-        return !parked.isEmpty() && parked.getFirst().isFree;
+        return !waiting.isEmpty() && waiting.getFirst().isFree;
     }
 
     /// The fault that drops the first frame now; null when there is none.
     @Nullable String swallowsHead(Conditions conditions) {
-        if (parked.isEmpty()) {
+        if (waiting.isEmpty()) {
             return null;
         }
-        Held head = parked.getFirst();
+        Held head = waiting.getFirst();
         return head.swallowedBy != null && untilMs(head, conditions) == 0 ? head.swallowedBy : null;
     }
 
     /// When the first frame continues by itself; `Long.MAX_VALUE` when it does not, or may pass
     /// now.
     long dueMs(Conditions conditions) {
-        if (parked.isEmpty()) {
+        if (waiting.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        long untilMs = untilMs(parked.getFirst(), conditions);
+        long untilMs = untilMs(waiting.getFirst(), conditions);
         return untilMs == HELD || untilMs == 0 ? Long.MAX_VALUE : untilMs;
     }
 
     /// The first frames of the queue have passed.
     void passed(int count) {
-        for (int i = 0; i < count && !parked.isEmpty(); i++) {
-            Held gone = parked.removeFirst();
+        for (int i = 0; i < count && !waiting.isEmpty(); i++) {
+            Held gone = waiting.removeFirst();
             if (gone.number != 0) {
                 owner.emit(gone, Way.DELIVERED, "");
             }
@@ -227,8 +227,8 @@ final class Gate {
     ///
     /// @param swallowedBy the fault that dropped the first frame, if that is the reason; else null
     void broke(@Nullable String swallowedBy) {
-        for (Held each : parked) {
-            if (swallowedBy != null && each == parked.getFirst()) {
+        for (Held each : waiting) {
+            if (swallowedBy != null && each == waiting.getFirst()) {
                 if (each.number == 0) {
                     each.number = owner.nextFrame();
                     owner.emit(each, each.info, HELD);
@@ -238,17 +238,17 @@ final class Gate {
                 owner.emit(each, Way.LOST, "");
             }
         }
-        parked.clear();
+        waiting.clear();
     }
 
     // ---- commands of the user ------------------------------------------------------------------
 
     /// The number of the first frame here if it is held on a route; else 0.
     long heldOn(Route route, Conditions conditions) {
-        if (parked.isEmpty()) {
+        if (waiting.isEmpty()) {
             return 0;
         }
-        Held head = parked.getFirst();
+        Held head = waiting.getFirst();
         FrameInfo info = head.info;
         boolean isOnIt =
                 route.equals(Route.ALL)
@@ -258,12 +258,12 @@ final class Gate {
 
     /// The number of the first frame here; 0 when there is none, or when it was not reported.
     long headNumber() {
-        return parked.isEmpty() ? 0 : parked.getFirst().number;
+        return waiting.isEmpty() ? 0 : waiting.getFirst().number;
     }
 
     /// Whether a frame waits here.
     boolean has(long number) {
-        return parked.stream().anyMatch(each -> each.number == number);
+        return waiting.stream().anyMatch(each -> each.number == number);
     }
 
     /// Delivers a frame at a time, whatever holds it.
@@ -277,7 +277,7 @@ final class Gate {
     }
 
     private Held head(long number) {
-        Held head = parked.getFirst();
+        Held head = waiting.getFirst();
         if (head.number != number) {
             throw new ClusterException(
                     "frame #"

@@ -56,10 +56,10 @@ record ElectionState(int epoch, int votedFor, int leader) {
             JsonNode voted = root.path("votedId");
             JsonNode leader = root.path("leaderId");
             if (!epoch.canConvertToInt() || !voted.canConvertToInt() || !leader.canConvertToInt()) {
-                throw new StorageException(path + " does not name a term, a vote and a leader");
+                throw new StorageException(path + " does not name an epoch, a vote and a leader");
             }
             if (epoch.intValue() < 0 || voted.intValue() < -1 || leader.intValue() < -1) {
-                throw new StorageException(path + " has a negative term, vote or leader: " + root);
+                throw new StorageException(path + " has a negative epoch, vote or leader: " + root);
             }
             return new ElectionState(epoch.intValue(), voted.intValue(), leader.intValue());
         } catch (JacksonException e) {

@@ -209,7 +209,7 @@ class HeldFramesTest extends TwoTalkers {
     @Test
     void aHoldHoldsHoweverManyFramesWaitBeforeIt() throws Exception {
         apply("cut 1 2");
-        int last = Gate.PARKED_MAX + 10;
+        int last = Gate.WAITING_MAX + 10;
         for (int i = 2; i < last; i++) {
             say("produce");
         }

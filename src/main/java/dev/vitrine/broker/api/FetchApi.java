@@ -190,14 +190,14 @@ public final class FetchApi implements Handler {
                     waitFor.add(here);
                 }
             }
-            DelayedFetch parked =
+            DelayedFetch delayed =
                     replicas.delay(
                             waitFor,
                             request.maxWaitMs(),
                             missingBytes,
                             parameters.limit(),
                             this::again);
-            call.whenAbandoned(parked::cancel);
+            call.whenAbandoned(delayed::cancel);
         }
 
         private long again(boolean timeIsUp) {

@@ -22,7 +22,7 @@ abstract class InvariantCheck implements Copyable {
     private long sinceMs = -1;
     private long violations;
     private long exempted;
-    private boolean judges = true;
+    private boolean isChecking = true;
 
     InvariantCheck(String id, String name, String says) {
         this.id = id;
@@ -34,11 +34,11 @@ abstract class InvariantCheck implements Copyable {
 
     /// While events do not come in the order in which they happened nothing is judged by them.
     final void checks(boolean now) {
-        judges = now;
+        isChecking = now;
     }
 
     final void require(boolean holds, long atMs, Subject about, Supplier<String> otherwise) {
-        if (!judges) {
+        if (!isChecking) {
             return;
         }
         checked++;

@@ -88,7 +88,7 @@ final class PartitionInvariants {
         private final Map<Integer, Map<TopicPartition, Event.PartitionChanged>> seen =
                 new TreeMap<>();
         private final Map<Integer, Map<Integer, Long>> brokers = new TreeMap<>();
-        private final Map<Integer, Integer> terms = new TreeMap<>();
+        private final Map<Integer, Integer> quorumEpochs = new TreeMap<>();
 
         EpochsGrow(TopicIdentities identities, QuorumDurability disks) {
             super(
@@ -105,13 +105,13 @@ final class PartitionInvariants {
             if (!disks.promises()) {
                 seen.clear();
                 brokers.clear();
-                terms.clear();
+                quorumEpochs.clear();
             }
             switch (event) {
                 case Event.NodeStarted e -> {
                     seen.remove(e.node());
                     brokers.remove(e.node());
-                    terms.remove(e.node());
+                    quorumEpochs.remove(e.node());
                 }
                 case Event.PartitionChanged e -> changed(e);
                 case Event.BrokerRegistered e -> {
@@ -133,7 +133,7 @@ final class PartitionInvariants {
                                             + e.node());
                 }
                 case Event.QuorumRoleTaken e -> {
-                    Integer before = terms.put(e.node(), e.term());
+                    Integer before = quorumEpochs.put(e.node(), e.term());
                     require(
                             before == null || before <= e.term(),
                             e.atMs(),

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Whether the metadata quorum keeps its promises: to vote once a term, and to keep what a majority
-/// has. A voter flushes before it answers, so that a loss of power does no harm; but one whose disk
-/// was wiped has forgotten its votes and its log. Nothing is promised until it has applied all that
-/// anybody had, and nothing any more when it turned out that records were lost meanwhile.
+/// Whether the metadata quorum keeps its promises: to vote once an epoch, and to keep what a
+/// majority has. A voter flushes before it answers, so that a loss of power does no harm; but one
+/// whose disk was wiped has forgotten its votes and its log. Nothing is promised until it has
+/// applied all that anybody had, and nothing any more when it turned out that records were lost
+/// meanwhile.
 final class QuorumDurability implements Copyable {
     private final TreeSet<Integer> voters = new TreeSet<>();
 

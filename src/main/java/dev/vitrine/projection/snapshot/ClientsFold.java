@@ -216,7 +216,7 @@ public final class ClientsFold implements Copyable {
         }
         if (!isStill) {
             if (event.gaveUp()) {
-                tellGaveUp(event.atMs(), name, node, "");
+                emitGaveUp(event.atMs(), name, node, "");
             }
             return;
         }
@@ -232,7 +232,7 @@ public final class ClientsFold implements Copyable {
         }
         if (event.gaveUp() && !client.gaveUp) {
             client.gaveUp = true;
-            tellGaveUp(event.atMs(), name, node, " while time stood still");
+            emitGaveUp(event.atMs(), name, node, " while time stood still");
         }
         if (client.isDisconnected()) {
             client.goneAtMs = event.atMs();
@@ -240,7 +240,7 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    private void tellGaveUp(long atMs, String name, String node, String when) {
+    private void emitGaveUp(long atMs, String name, String node, String when) {
         activity.emit(
                 atMs,
                 Tone.WARNING,
@@ -312,7 +312,7 @@ public final class ClientsFold implements Copyable {
             if (!known.inApp && known.goneAtMs != ClientView.HERE) {
                 known.goneAtMs = ClientView.HERE;
                 known.gone = "";
-                tellJoined(name, atMs);
+                emitJoined(name, atMs);
             }
             return known;
         }
@@ -331,11 +331,11 @@ public final class ClientsFold implements Copyable {
         }
         Client client = new Client(name, false);
         clients.put(name, client);
-        tellJoined(name, atMs);
+        emitJoined(name, atMs);
         return client;
     }
 
-    private void tellJoined(String name, long atMs) {
+    private void emitJoined(String name, long atMs) {
         activity.emit(
                 atMs, Tone.GOOD, new Subject.OfClient(name), "outside client " + name + " joined");
     }

@@ -24,7 +24,7 @@ public final class QuorumFold implements Copyable {
 
     private long furthest = QuorumStatus.UNKNOWN;
     private int leader = -1;
-    private int term;
+    private int epoch;
     private QuorumStatus view = QuorumStatus.EMPTY;
     private boolean dirty;
 
@@ -142,9 +142,9 @@ public final class QuorumFold implements Copyable {
                                 m.highWatermark(),
                                 m.appliedOffset(),
                                 m.leaderKnows()));
-        if (e.role() == QuorumRole.LEADER && e.term() >= term) {
+        if (e.role() == QuorumRole.LEADER && e.term() >= epoch) {
             leader = e.node();
-            term = e.term();
+            epoch = e.term();
             members.replaceAll((_, m) ->
                     with(
                             m,

@@ -11,7 +11,7 @@ import javafx.scene.layout.Region;
 /// empty chip is hidden.
 public final class Chip extends Label {
     private final Tooltip tip = new Tooltip();
-    private Runnable deed = () -> {};
+    private Runnable onPress = () -> {};
     private String text = "";
     private String inShort = "";
     private double least;
@@ -41,15 +41,15 @@ public final class Chip extends Label {
     }
 
     /// Makes the chip a button.
-    public void setOnPress(Runnable deed) {
-        this.deed = deed;
+    public void setOnPress(Runnable onPress) {
+        this.onPress = onPress;
         getStyleClass().add("v-pressable");
         setFocusTraversable(true);
         setAccessibleRole(AccessibleRole.BUTTON);
-        setOnMouseClicked(event -> deed.run());
+        setOnMouseClicked(event -> onPress.run());
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
-                deed.run();
+                onPress.run();
                 event.consume();
             }
         });
@@ -58,7 +58,7 @@ public final class Chip extends Label {
     @Override
     public void executeAccessibleAction(AccessibleAction action, Object... parameters) {
         if (action == AccessibleAction.FIRE) {
-            deed.run();
+            onPress.run();
         } else {
             super.executeAccessibleAction(action, parameters);
         }

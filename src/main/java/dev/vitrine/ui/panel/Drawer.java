@@ -44,7 +44,7 @@ public final class Drawer extends BorderPane implements HiddenParts {
 
     /// Share of the window's height for a view unless the user chose one. The stage of a usual
     /// window still has room for logs.
-    private static final double LENS_SHARE = 0.3;
+    private static final double VIEW_SHARE = 0.3;
 
     private static final double HEIGHT_MIN = 120;
 
@@ -251,7 +251,7 @@ public final class Drawer extends BorderPane implements HiddenParts {
 
     private void fit() {
         boolean isStory = STORY.equals(shown.get());
-        double suitable = isStory ? HEIGHT : Math.max(HEIGHT, room * LENS_SHARE);
+        double suitable = isStory ? HEIGHT : Math.max(HEIGHT, room * VIEW_SHARE);
         double wanted = chosen > 0 ? chosen : Math.round(suitable);
         double most = room > 0 ? room - STAGE_MIN : wanted;
         double height = Math.clamp(wanted, HEIGHT_MIN, Math.max(HEIGHT_MIN, most));

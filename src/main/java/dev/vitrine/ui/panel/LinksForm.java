@@ -68,25 +68,25 @@ final class LinksForm extends VBox {
         least = form.number("ms-min", say("Minimum delay, ms"), 0, Fault.DELAY_MS_MAX, DELAY_MS);
         most = form.number("ms-max", say("Maximum delay, ms"), 0, Fault.DELAY_MS_MAX, DELAY_MS);
         form.onSubmit(this::wrongEnds, () -> action.accept(new Fault.Hold(route())));
-        deed(
+        addButton(
                 "delay",
                 say("Delay"),
                 say("Each message arrives this much later"),
                 this::wrongDelay,
                 r -> new Fault.Delay(r, least.getValue(), most.getValue()));
-        deed(
+        addButton(
                 "drop",
                 say("Drop"),
                 say("Each message is lost, and its connection breaks"),
                 this::wrongEnds,
                 Fault.Drop::new);
-        deed(
+        addButton(
                 "cut",
                 say("Cut"),
                 say("No message gets through in either direction"),
                 this::wrongCut,
                 r -> new Fault.Cut(r.from(), r.to(), false));
-        deed(
+        addButton(
                 "cut-one-way",
                 say("Cut one way"),
                 say("No message gets through in this direction"),
@@ -108,7 +108,7 @@ final class LinksForm extends VBox {
                 });
     }
 
-    private void deed(
+    private void addButton(
             String name,
             String text,
             String tip,
