@@ -69,7 +69,7 @@ final class LessonFitsTest {
         String wanted = System.getProperty("lessons", "");
         return wanted.isEmpty()
                 ? library.files()
-                : Stream.of(wanted.split(",")).flatMap(id -> library.find(id).stream()).toList();
+                : Stream.of(wanted.split(",")).map(id -> library.find(id).orElseThrow()).toList();
     }
 
     @ParameterizedTest(name = "{0}×{1} at {2} %, in {3}")
