@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.LessonModel.Phase;
 
 import javafx.scene.Node;
@@ -18,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 
 /// A student looks up terms: in the text of a lesson, in the list of lessons, and while exploring.
@@ -63,11 +63,11 @@ final class GlossaryJourneyTest {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             Await.until(
                     "the list", () -> open.window().lessons().catalogueProperty().get() != null);
-            for (String typed : List.of("ISR", "acks", "lag")) {
-                assertThat(open.window().lessons().catalogueProperty().get().matching(typed).size())
-                        .as(typed)
-                        .isPositive();
-            }
+            Catalogue lessons = open.window().lessons().catalogueProperty().get();
+            assertThat(lessons.matching("ISR").find("kill-the-leader")).isPresent();
+            assertThat(lessons.matching("acks").find("acks-zero")).isPresent();
+            assertThat(lessons.matching("lag").find("four-cooks")).isPresent();
+            assertThat(lessons.matching("lag").find("first-record")).isEmpty();
             open.robot.clickOn("#more-lessons").clickOn("#open-words");
             GlossaryPanel glossary = open.window().glossary();
             Await.until("the glossary", glossary::isVisible);
