@@ -118,13 +118,21 @@ final class FirstLessonsJourneyTest {
         return lesson.chapterProperty().get() == 1 && lesson.stepProperty().get() == step;
     }
 
-    /// `-Dlessons=first-record` plays only some.
+    /// `-Dlessons=first-record` plays only some. The first six lessons, with the mouse and with
+    /// keys. `-Dlessons=epochs,racks` selects others, and `-Dlessons=all` plays every lesson with
+    /// the mouse.
     static Stream<Arguments> lessons() {
         String wanted =
                 System.getProperty(
                         "lessons",
                         "first-record,same-key,four-cooks,commit-before-or-after,kill-the-leader,"
                                 + "what-kafka-deletes");
+        if (wanted.equals("all")) {
+            return LESSONS.files().stream()
+                    .map(LESSONS::read)
+                    .filter(lesson -> !lesson.isChallenge())
+                    .map(lesson -> Arguments.of(lesson.id(), true));
+        }
         return Stream.of(wanted.split(","))
                 .flatMap(id -> Stream.of(Arguments.of(id, true), Arguments.of(id, false)));
     }
@@ -142,7 +150,7 @@ final class FirstLessonsJourneyTest {
             Ending ending =
                     Objects.requireNonNull(
                             Fx.on(() -> open.window().lesson().endingProperty().get()));
-            assertThat(ending.terms()).isNotEmpty();
+            assertThat(ending.terms()).hasSameSizeAs(LESSONS.read(file).introduces());
             assertThat(ending.asked()).isPositive();
         }
     }
