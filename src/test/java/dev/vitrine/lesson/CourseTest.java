@@ -107,6 +107,15 @@ final class CourseTest {
     }
 
     @Test
+    void nothingToTryEndsInAQuestion() {
+        List<Lesson> all = new ArrayList<>(lessons(SHIPPED));
+        all.add(SHIPPED.open(Path.of("scenarios/template.json")));
+
+        assertThat(all.stream().flatMap(lesson -> steps(lesson).stream()).map(Step::variation))
+                .noneMatch(text -> text.endsWith("?"));
+    }
+
+    @Test
     void eachTermIsIntroducedOnce() {
         Set<Term> known = EnumSet.noneOf(Term.class);
         for (Lesson lesson : lessons(SHIPPED)) {
