@@ -136,11 +136,12 @@ final class LessonStudent {
         for (int i = 0; i < ACTIONS_MAX && Fx.on(() -> lesson.turnProperty().get()) != null; i++) {
             int before = Fx.on(this::actionsLeft);
             String control = Fx.on(this::control);
+            String turn = Fx.on(() -> String.valueOf(lesson.turnProperty().get()));
             open.clickOn(open.window().layout().stage(), control);
             for (int again = 1; again < times; again++) {
                 open.robot.clickOn(MouseButton.PRIMARY);
             }
-            Await.until(control + " has an effect", () -> actionsLeft() < before);
+            Await.until(control + " has an effect on " + turn, () -> actionsLeft() < before);
         }
     }
 
