@@ -142,7 +142,8 @@ final class LessonPlay implements Audience {
     /// The player failed with an internal error.
     void fail(RuntimeException fault) {
         show(() ->
-                lessonModel.fail(say("The lesson met a fault of its own: %s", fault.getMessage())));
+                lessonModel.fail(
+                        say("The lesson stopped with an internal error: %s", fault.getMessage())));
     }
 
     /// Changes the models, unless the window has left this lesson. Any thread may call.
