@@ -260,7 +260,8 @@ final class LessonLayout {
         frameMs = (frozen.get() ? frozenAtMs : atMs) - stoodMs;
         if (isShown()) {
             ShortCause.Sentence said = cause.shown(frameMs);
-            view.showCause(said == null ? "" : said.text());
+            // The sentence would cover the buttons.
+            view.showCause(said == null || layout.hasButtonsBelow() ? "" : said.text());
             if (said != null) {
                 model.causeProperty().set(said.text());
             }
@@ -288,15 +289,16 @@ final class LessonLayout {
 
     private void act(DrawingAction action) {
         frozen.set(false);
-        if (pacing != null) {
-            pacing.act();
+        LessonPacing time = pacing;
+        if (time != null) {
+            time.act();
         }
         Turn turn = model.turnProperty().get();
         if (action.verb() != DrawingAction.Verb.TURN) {
             brokers.accept(action);
-        } else if (turn != null && action.node() < turn.actions().size()) {
+        } else if (time != null && turn != null && action.node() < turn.actions().size()) {
             Action wanted = turn.actions().get(action.node());
-            current.command(now -> now.perform(wanted));
+            current.command(now -> time.during(() -> now.perform(wanted)));
         }
     }
 

@@ -56,6 +56,9 @@ final class LessonPacing implements LessonPlay.Pacing {
     /// When the student last did something, in the cluster's time.
     private long actedAtMs = Long.MIN_VALUE / 2;
 
+    /// The student's actions that have begun and not ended.
+    private int runningActions;
+
     /// Completes when the picture shows everything up to [#pictureAtMs].
     private @Nullable CompletableFuture<Void> picture;
 
@@ -114,6 +117,22 @@ final class LessonPacing implements LessonPlay.Pacing {
         }
     }
 
+    /// Runs an action of the student on the caller's thread. Time goes on until it is done, also if
+    /// the cluster seems quiet in between: a new setting restarts one broker after the other.
+    void during(Runnable action) {
+        countActions(1);
+        try {
+            action.run();
+        } finally {
+            countActions(-1);
+        }
+    }
+
+    private synchronized void countActions(int change) {
+        runningActions += change;
+        act();
+    }
+
     /// @param frozen whether time stands still, whatever the lesson does
     synchronized void setFrozen(boolean frozen) {
         isFrozen = frozen;
@@ -151,7 +170,7 @@ final class LessonPacing implements LessonPlay.Pacing {
     private void pauseOrResume(boolean isQuiet) {
         long sinceMs = clock.nowMs() - actedAtMs;
         boolean isOver = sinceMs >= EFFECT_MS_MAX || (isQuiet && sinceMs >= EFFECT_MS_MIN);
-        boolean pauses = isFrozen || (isShown && waits && isOver);
+        boolean pauses = isFrozen || (isShown && waits && isOver && runningActions == 0);
         if (pauses && !isPaused && !clock.isPaused()) {
             isPaused = true;
             clock.pause();

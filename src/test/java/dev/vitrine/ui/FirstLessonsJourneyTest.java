@@ -118,22 +118,30 @@ final class FirstLessonsJourneyTest {
         return lesson.chapterProperty().get() == 1 && lesson.stepProperty().get() == step;
     }
 
-    /// `-Dlessons=first-record` plays only some. The first six lessons, with the mouse and with
-    /// keys. `-Dlessons=epochs,racks` selects others, and `-Dlessons=all` plays every lesson with
-    /// the mouse.
+    /// The first six lessons with the mouse and with keys, and two with unusual turns: a column
+    /// full of consumers, and a setting that restarts all brokers. `-Dlessons=epochs,racks` selects
+    /// others, and `-Dlessons=all` plays every lesson with the mouse.
     static Stream<Arguments> lessons() {
-        String wanted =
-                System.getProperty(
-                        "lessons",
-                        "first-record,same-key,four-cooks,commit-before-or-after,kill-the-leader,"
-                                + "what-kafka-deletes");
+        String wanted = System.getProperty("lessons", "");
+        if (wanted.isEmpty()) {
+            return Stream.concat(
+                    inBothWays(
+                            "first-record,same-key,four-cooks,commit-before-or-after,kill-the-leader,what-kafka-deletes"),
+                    Stream.of(
+                            Arguments.of("test-first-steps", true),
+                            Arguments.of("mistyped-topic", true)));
+        }
         if (wanted.equals("all")) {
             return LESSONS.files().stream()
                     .map(LESSONS::read)
                     .filter(lesson -> !lesson.isChallenge())
                     .map(lesson -> Arguments.of(lesson.id(), true));
         }
-        return Stream.of(wanted.split(","))
+        return inBothWays(wanted);
+    }
+
+    private static Stream<Arguments> inBothWays(String lessons) {
+        return Stream.of(lessons.split(","))
                 .flatMap(id -> Stream.of(Arguments.of(id, true), Arguments.of(id, false)));
     }
 

@@ -286,12 +286,13 @@ final class LessonClients {
         }
     }
 
-    /// The last one that the lesson does not ask about.
+    /// The last one that the lesson does not ask about, and that the student need not start.
     private Unit lastToLeaveOut(List<Unit> units) {
         for (Unit unit : units.reversed()) {
             GroupFrame frame = unit.frame();
             boolean isAsked =
-                    (frame != null && isAskedAbout(new Subject.OfGroup(frame.name())))
+                    unit.start() != null
+                            || (frame != null && isAskedAbout(new Subject.OfGroup(frame.name())))
                             || unit.cards().stream()
                                     .map(LessonCard::client)
                                     .anyMatch(client ->

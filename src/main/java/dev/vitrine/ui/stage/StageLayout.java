@@ -252,6 +252,11 @@ public final class StageLayout implements DrawingSource {
                 || options.isLesson() && flow.isMoving(frameMs);
     }
 
+    /// Whether the newest drawing has buttons of the student's turn below the brokers.
+    public boolean hasButtonsBelow() {
+        return rested != null && TurnButtons.areDrawn(rested.recordDots().content());
+    }
+
     /// Whether controls of the student's turn pulse.
     private boolean isPulsing() {
         return !options.turn().isEmpty();

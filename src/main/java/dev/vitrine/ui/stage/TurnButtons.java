@@ -75,6 +75,10 @@ final class TurnButtons {
         }
     }
 
+    static boolean areDrawn(StageContent content) {
+        return content.options().turn().stream().anyMatch(action -> isHere(action, content));
+    }
+
     /// Whether neither a broker's nor a client's card has a button for it.
     private static boolean isHere(Action action, StageContent content) {
         return switch (action) {
