@@ -207,7 +207,7 @@ public final class Projector implements Copyable {
     }
 
     /// Whether the events from now on come in the order in which they happened, and none is left
-    /// out; invariants are not judged by others.
+    /// out; invariants are not checked by others.
     public void inOrder(boolean now) {
         diagnostics.inOrder(now);
     }

@@ -57,14 +57,14 @@ final class Audit implements AutoCloseable {
     ///   fixed
     /// @return empty when the partition could not be read
     Optional<Ledger.Audited> of(String topic, int partition, LongSupplier leaderLogEnd) {
-        Ledger.Judged judged = ledger.acknowledged(topic, partition);
+        Ledger.AuditRange range = ledger.acknowledged(topic, partition);
         long logEnd = leaderLogEnd.getAsLong();
         if (logEnd < 0) {
             return Optional.empty();
         }
         try {
-            return read(new TopicPartition(topic, partition), judged.from())
-                    .map(found -> ledger.audited(topic, partition, judged, found, logEnd));
+            return read(new TopicPartition(topic, partition), range.from())
+                    .map(found -> ledger.audited(topic, partition, range, found, logEnd));
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException e) {

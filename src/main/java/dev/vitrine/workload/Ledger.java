@@ -100,7 +100,7 @@ public final class Ledger {
     ///
     /// @param until how many records of the partition were acknowledged when it started
     /// @param from their lowest offset, as far as they are tracked; 0 when one is unknown
-    record Judged(long until, long from) {}
+    record AuditRange(long until, long from) {}
 
     /// @param lost newly lost records by offset; without those of acks=0, whose offset is unknown
     /// @param undecided number of records that are neither found nor lost yet
@@ -238,7 +238,7 @@ public final class Ledger {
     // ---- audits --------------------------------------------------------------------------------
 
     /// The records to look for in an audit that starts now.
-    Judged acknowledged(String topic, int partition) {
+    AuditRange acknowledged(String topic, int partition) {
         synchronized (lock) {
             Acknowledged there = state.acknowledgedOf(topic, partition);
             long from = Long.MAX_VALUE;
@@ -248,7 +248,7 @@ public final class Ledger {
                     from = Math.min(from, Math.max(0, fate.offset()));
                 }
             }
-            return new Judged(there.until(), there.isEmpty() ? 0 : from);
+            return new AuditRange(there.until(), there.isEmpty() ? 0 : from);
         }
     }
 
@@ -270,9 +270,13 @@ public final class Ledger {
     ///
     /// The cost depends only on this partition's acknowledged and found records.
     ///
-    /// @param judged the records that were acknowledged when the audit started
+    /// @param range the records that were acknowledged when the audit started
     Audited audited(
-            String topic, int partition, Judged judged, AuditedPartition found, long leaderLogEnd) {
+            String topic,
+            int partition,
+            AuditRange range,
+            AuditedPartition found,
+            long leaderLogEnd) {
         List<RecordFate> newlyLost = new ArrayList<>();
         int undecided = 0;
         synchronized (lock) {
@@ -288,7 +292,7 @@ public final class Ledger {
             Acknowledged there = state.acknowledgedOf(topic, partition);
             long number = there.until() - there.inOrder().size();
             for (RecordId id : there.inOrder()) {
-                boolean before = number++ < judged.until();
+                boolean before = number++ < range.until();
                 RecordFate fate = state.fate(id);
                 int copies = copies(found, id);
                 if (fate == null || copies == 0 && !before) {

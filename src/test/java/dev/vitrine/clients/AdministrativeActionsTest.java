@@ -169,7 +169,7 @@ class AdministrativeActionsTest {
             hand.carryOut(Action.parse("deliver CREATE_TOPICS 1->2 controller"), true).join();
             kafka.until(
                     "it is answered",
-                    now -> now.traffic().parked().stream().anyMatch(Held::isAnswer));
+                    now -> now.traffic().waiting().stream().anyMatch(Held::isAnswer));
             hand.carryOut(Action.parse("swallow CREATE_TOPICS 1->2 controller"), true).join();
             hand.carryOut(Action.parse("release"), true).join();
 

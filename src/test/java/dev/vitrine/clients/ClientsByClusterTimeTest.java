@@ -292,7 +292,7 @@ class ClientsByClusterTimeTest {
     }
 
     private static Stream<Held> held(Snapshot now) {
-        return now.traffic().parked().stream().filter(Held::isHeld);
+        return now.traffic().waiting().stream().filter(Held::isHeld);
     }
 
     private static Stream<ActivityLine> givenUp(Snapshot now) {

@@ -243,9 +243,9 @@ final class FaultEffects implements AutoCloseable {
         return kafka
                 .until(
                         "a frame is held",
-                        now -> now.traffic().parked().stream().anyMatch(p -> is(p, isAnswer)))
+                        now -> now.traffic().waiting().stream().anyMatch(p -> is(p, isAnswer)))
                 .traffic()
-                .parked()
+                .waiting()
                 .stream()
                 .filter(parked -> is(parked, isAnswer))
                 .findFirst()
@@ -342,7 +342,7 @@ final class FaultEffects implements AutoCloseable {
                                 && now.partition(OWN.topic(), OWN.partition()).leader() == victim
                                 && now.partition(SHARED.topic(), SHARED.partition()).isr().size()
                                         == 2
-                                && now.traffic().parked().isEmpty());
+                                && now.traffic().waiting().isEmpty());
         while (!isAnswered()) {
             // It connects anew.
         }

@@ -127,8 +127,8 @@ class TimeAndFaultsTest {
                                 new ProducerRecord<>("orders", "k", "held-" + i),
                                 (_, _) -> answered.add(number)));
             }
-            Snapshot held = kafka.until("requests wait", now -> !now.traffic().parked().isEmpty());
-            assertThat(held.traffic().parked())
+            Snapshot held = kafka.until("requests wait", now -> !now.traffic().waiting().isEmpty());
+            assertThat(held.traffic().waiting())
                     .allMatch(frame -> frame.isHeld() && frame.from() == Event.OUTSIDE);
             assertThat(answered).isEmpty();
             apply(kafka, "release");
@@ -137,7 +137,7 @@ class TimeAndFaultsTest {
                 assertThat(each.get(60, TimeUnit.SECONDS).offset()).isEqualTo(offset++);
             }
             assertThat(answered).containsExactly(0, 1, 2, 3, 4);
-            kafka.until("nothing waits", now -> now.traffic().parked().isEmpty());
+            kafka.until("nothing waits", now -> now.traffic().waiting().isEmpty());
         }
     }
 
@@ -151,14 +151,14 @@ class TimeAndFaultsTest {
             apply(kafka, "hold PRODUCE checkout->any");
             Future<RecordMetadata> held =
                     checkout.send(new ProducerRecord<>("orders", "k", "held"));
-            kafka.until("it waits", now -> !now.traffic().parked().isEmpty());
+            kafka.until("it waits", now -> !now.traffic().waiting().isEmpty());
             assertThat(
                             billing.send(new ProducerRecord<>("orders", "k", "passes"))
                                     .get(60, TimeUnit.SECONDS)
                                     .offset())
                     .isEqualTo(1);
             assertThat(held).isNotDone();
-            assertThat(kafka.now().traffic().parked())
+            assertThat(kafka.now().traffic().waiting())
                     .isNotEmpty()
                     .allMatch(frame -> frame.client().equals("checkout"));
             apply(kafka, "release PRODUCE checkout->any");
@@ -207,7 +207,7 @@ class TimeAndFaultsTest {
             apply(kafka, "hold PRODUCE clients->any");
             Future<RecordMetadata> sent =
                     producer.send(new ProducerRecord<>("orders", "k", "second"));
-            kafka.until("it waits", now -> !now.traffic().parked().isEmpty());
+            kafka.until("it waits", now -> !now.traffic().waiting().isEmpty());
             apply(kafka, "swallow");
             // The client connects anew and sends it again, and that waits too.
             kafka.until(
@@ -215,7 +215,7 @@ class TimeAndFaultsTest {
                     now ->
                             activity(now).stream()
                                             .anyMatch(line -> line.startsWith("the user dropped "))
-                                    && !now.traffic().parked().isEmpty());
+                                    && !now.traffic().waiting().isEmpty());
             apply(kafka, "release");
             assertThat(sent.get(60, TimeUnit.SECONDS).offset()).isEqualTo(1);
             try (KafkaConsumer<String, String> consumer = kafka.consumer("audit")) {

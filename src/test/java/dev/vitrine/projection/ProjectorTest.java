@@ -815,12 +815,12 @@ class ProjectorTest {
         emit(
                 new Event.ClientConnected(1, now, 7, Event.OUTSIDE, "kcat", "librdkafka", "x"),
                 new Event.FrameParked(1, now, 17, 7, Event.OUTSIDE, 1, false, 0, 5, false, 99, -1));
-        assertThat(projector.snapshot().traffic().parked()).hasSize(1);
+        assertThat(projector.snapshot().traffic().waiting()).hasSize(1);
         assertThat(told(new Event.FrameMovedOn(1, now, 17, Event.Way.SWALLOWED, "by hand")))
                 .isEqualTo(
                         "WARNING the user dropped PRODUCE #17 of kcat to broker 1,"
                                 + " and its connection with it");
-        assertThat(projector.snapshot().traffic().parked()).isEmpty();
+        assertThat(projector.snapshot().traffic().waiting()).isEmpty();
         assertThat(projector.snapshot().traffic().swallowed()).hasSize(1);
     }
 
@@ -830,9 +830,9 @@ class ProjectorTest {
         emit(
                 new Event.FrameParked(1, now, 17, 7, 2, 1, false, 1, 5, false, 99, -1),
                 new Event.FrameParked(2, now, 18, 8, 1, 2, false, 1, 6, false, 99, -1));
-        assertThat(projector.snapshot().traffic().parked()).hasSize(2);
+        assertThat(projector.snapshot().traffic().waiting()).hasSize(2);
         emit(new Event.NodeEnded(2, now, Event.Ending.KILLED, ""));
-        assertThat(projector.snapshot().traffic().parked())
+        assertThat(projector.snapshot().traffic().waiting())
                 .extracting(FrameTraffic.Held::frame)
                 .containsExactly(17L);
     }

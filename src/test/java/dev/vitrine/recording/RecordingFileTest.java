@@ -103,7 +103,7 @@ class RecordingFileTest {
     }
 
     @Test
-    void whereEventsWereLeftOutNothingIsJudgedInAFileEither() {
+    void whereEventsWereLeftOutNothingIsCheckedInAFileEither() {
         Snapshot was;
         try (Recording recording = new Recording()) {
             recording.add(new Event.ReplicaOpened(1, 1_000, "orders", 0, 0, 0, 5, List.of()));

@@ -103,7 +103,7 @@ final class HeldFramesJourneyTest {
         Await.until(
                 what,
                 () -> {
-                    for (Held each : open.window().model().snapshot().traffic().parked()) {
+                    for (Held each : open.window().model().snapshot().traffic().waiting()) {
                         if (wanted.test(each) && open.hasFact("frame-" + each.frame())) {
                             return true;
                         }
@@ -111,7 +111,7 @@ final class HeldFramesJourneyTest {
                     return false;
                 });
         return Fx.on(() ->
-                open.window().model().snapshot().traffic().parked().stream()
+                open.window().model().snapshot().traffic().waiting().stream()
                         .filter(wanted)
                         .findFirst()
                         .orElseThrow());

@@ -84,13 +84,13 @@ final class LedgerTest {
     }
 
     @Test
-    void recordAcknowledgedAfterTheAuditBeganIsNotJudgedByIt() {
+    void recordAcknowledgedAfterTheAuditBeganIsNotCheckedByIt() {
         List<RecordId> sent = send("app", 1);
-        Ledger.Judged judged = ledger.acknowledged("orders", 0);
+        Ledger.AuditRange range = ledger.acknowledged("orders", 0);
         ledger.acknowledged(sent.getFirst(), 0, 0);
 
         AuditedPartition nothing = new AuditedPartition(0, 0, Map.of(), new BitSet(), 0);
-        assertThat(ledger.audited("orders", 0, judged, nothing, 0).lost()).isEmpty();
+        assertThat(ledger.audited("orders", 0, range, nothing, 0).lost()).isEmpty();
     }
 
     @Test
@@ -114,9 +114,9 @@ final class LedgerTest {
     @Test
     void recordWithoutAnOffsetIsNotMissedByAnAuditThatBeganBeforeIt() {
         List<RecordId> sent = send("app", 3);
-        Ledger.Judged judged = ledger.acknowledged("orders", 0);
+        Ledger.AuditRange range = ledger.acknowledged("orders", 0);
         sent.forEach(id -> ledger.acknowledged(id, 0, -1));
-        ledger.audited("orders", 0, judged, all(2), 2);
+        ledger.audited("orders", 0, range, all(2), 2);
 
         assertThat(audit(all(2), 2).undecided()).isEqualTo(1);
         assertThat(ledger.produced("app").lost()).isZero();

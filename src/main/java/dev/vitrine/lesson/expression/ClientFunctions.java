@@ -37,7 +37,7 @@ record ClientFunctions(Snapshot snapshot) {
 
     Value heldOf(String client, String api) {
         return Value.of(
-                snapshot.traffic().parked().stream()
+                snapshot.traffic().waiting().stream()
                         .filter(FrameTraffic.Held::isHeld)
                         .filter(frame -> frame.client().equals(client))
                         .filter(frame -> Fault.apiName(frame.apiKey()).equals(api))

@@ -357,9 +357,9 @@ public final class Player implements AutoCloseable {
         try {
             stepActions.run(step, audience);
             failure = awaitAll(step.waits(), preview, audience);
-            ChallengeRun judged = step.expectations().isEmpty() ? null : challenge;
-            if (judged != null && failure.isEmpty()) {
-                judged.settle(audience);
+            ChallengeRun tested = step.expectations().isEmpty() ? null : challenge;
+            if (tested != null && failure.isEmpty()) {
+                tested.settle(audience);
             }
             long factMsMax = failure.isPresent() || repairs.hasGivenUp() ? 0 : waitMsMax;
             for (Expectation fact : step.expectations()) {
@@ -367,8 +367,8 @@ public final class Player implements AutoCloseable {
                     add(decide(fact, beganMs, factMsMax, preview), audience);
                 }
             }
-            if (judged != null) {
-                judged.goOn();
+            if (tested != null) {
+                tested.goOn();
             }
         } finally {
             observer.stopChecks(checks);

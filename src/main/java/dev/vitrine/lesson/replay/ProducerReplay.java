@@ -174,7 +174,7 @@ final class ProducerReplay {
     /// Whether records may wait at their producers or on their way until the next action.
     private static boolean mayWait(TopicView topic, Snapshot after) {
         boolean isHeld =
-                after.traffic().parked().stream()
+                after.traffic().waiting().stream()
                         .anyMatch(frame ->
                                 frame.isHeld()
                                         && !frame.isAnswer()

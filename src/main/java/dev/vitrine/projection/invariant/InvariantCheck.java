@@ -32,7 +32,7 @@ abstract class InvariantCheck implements Copyable {
 
     abstract void see(Event event);
 
-    /// While events do not come in the order in which they happened nothing is judged by them.
+    /// While events do not come in the order in which they happened nothing is checked by them.
     final void checks(boolean now) {
         isChecking = now;
     }
@@ -52,7 +52,7 @@ abstract class InvariantCheck implements Copyable {
         }
     }
 
-    /// From now on something is not judged.
+    /// From now on something is not checked.
     final void exempt(long atMs, Subject about, String words) {
         exempted++;
         exempt.add(new Exempt(atMs, words, about));

@@ -282,7 +282,7 @@ final class LogInvariants {
         }
     }
 
-    /// Judged when a follower learns of its leader that more is committed: while it still cuts its
+    /// Checked when a follower learns of its leader that more is committed: while it still cuts its
     /// log back, step by step, its high watermark is only held within the log.
     private static final class SameLog extends OnHighWatermark {
         SameLog(Logs logs) {

@@ -40,7 +40,7 @@ final class QuorumDurability implements Copyable {
         }
     }
 
-    /// A node has applied a record, and it was judged.
+    /// A node has applied a record, and it was checked.
     void applied(int node, long offset) {
         furthest = Math.max(furthest, offset);
         Long needed = wiped.get(node);

@@ -11,7 +11,7 @@ import java.util.List;
 ///
 /// @param paused whether the time stands still
 /// @param slowdown how many of the wall's seconds a second takes, when it does not
-/// @param parked the frames that wait, the one that has waited longest first, at most
+/// @param waiting the frames that wait, the one that has waited longest first, at most
 ///   [SnapshotLimits#PARKED_MAX]
 /// @param more how many wait besides
 /// @param swallowed the frames that were swallowed last, oldest first, at most
@@ -20,7 +20,7 @@ import java.util.List;
 public record FrameTraffic(
         boolean paused,
         int slowdown,
-        List<Held> parked,
+        List<Held> waiting,
         int more,
         List<Swallowed> swallowed,
         Dates dates) {
@@ -94,14 +94,14 @@ public record FrameTraffic(
         }
     }
 
-    /// How many of [#parked] are held.
+    /// How many of [#waiting] are held.
     public long held() {
-        return parked.stream().filter(Held::isHeld).count();
+        return waiting.stream().filter(Held::isHeld).count();
     }
 
     /// The frame of that number; null when it does not wait, or is only counted.
     public @Nullable Held frame(long number) {
-        for (Held each : parked) {
+        for (Held each : waiting) {
             if (each.frame() == number) {
                 return each;
             }
@@ -112,7 +112,7 @@ public record FrameTraffic(
     /// The first frame of the queue in which another one waits; null when that one is the first.
     /// Those of a connection keep their order.
     public @Nullable Held first(Held of) {
-        for (Held each : parked) {
+        for (Held each : waiting) {
             if (each.frame() < of.frame() && each.isWith(of)) {
                 return each;
             }
@@ -122,7 +122,7 @@ public record FrameTraffic(
 
     /// The frame that has been held longest and can go; null when none is held.
     public @Nullable Held oldestHeld() {
-        for (Held each : parked) {
+        for (Held each : waiting) {
             if (each.isHeld() && first(each) == null) {
                 return each;
             }

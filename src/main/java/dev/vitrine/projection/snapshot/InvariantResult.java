@@ -11,7 +11,7 @@ import java.util.List;
 /// @param sinceMs since when it holds: when it was first looked at, or was violated last; -1 before
 /// @param violations how often it was violated
 /// @param newest violations, oldest first, at most [SnapshotLimits#VIOLATIONS_MAX]
-/// @param exempted of how much it is not judged, since Kafka does not promise it there
+/// @param exempted of how much it is not checked, since Kafka does not promise it there
 /// @param exempt the newest of that, oldest first, at most [SnapshotLimits#EXEMPT_MAX]
 public record InvariantResult(
         String id,
@@ -26,7 +26,7 @@ public record InvariantResult(
     /// @param text who, which record or offset, and what was expected
     public record Violation(long atMs, String text, Subject about) {}
 
-    /// @param text who or what is not judged, and because of what
+    /// @param text who or what is not checked, and because of what
     public record Exempt(long sinceMs, String text, Subject about) {}
 
     public boolean holds() {

@@ -81,7 +81,7 @@ public final class SnapshotLimits {
     /// Violations kept of one invariant; all are counted.
     public static final int VIOLATIONS_MAX = 8;
 
-    /// Of how many places that one invariant is not judged of it is said why; all are counted.
+    /// Of how many places that one invariant is not checked of it is said why; all are counted.
     public static final int EXEMPT_MAX = 8;
 
     /// Seconds kept of the metrics: five minutes.

@@ -123,7 +123,7 @@ record DrawingKey(
     /// How long a drawing of this moment is valid when nothing happens; 0 while something moves.
     static long freshMs(DrawingInput input) {
         Snapshot now = input.snapshot();
-        for (FrameTraffic.Held parked : now.traffic().parked()) {
+        for (FrameTraffic.Held parked : now.traffic().waiting()) {
             if (parked.untilMs() > input.nowMs()) {
                 return 0;
             }

@@ -83,8 +83,8 @@ record HeldFrames(
     /// How many there are in all: `49 messages held, 1 delayed`, or `49 held, 1 delayed` in
     /// `brief`; empty for none.
     static String summary(FrameTraffic traffic, boolean brief) {
-        long held = traffic.parked().stream().filter(Held::isHeld).count();
-        long delayed = traffic.parked().size() - held;
+        long held = traffic.waiting().stream().filter(Held::isHeld).count();
+        long delayed = traffic.waiting().size() - held;
         List<String> parts = new ArrayList<>();
         if (held > 0) {
             parts.add(say("%s held", brief ? Long.toString(held) : messages(held)));
@@ -111,7 +111,7 @@ record HeldFrames(
                 traffic.swallowed().stream()
                         .filter(each -> input.nowMs() - each.atMs() < SWALLOWED_MS)
                         .toList();
-        if (!traffic.parked().isEmpty() || !swallowed.isEmpty()) {
+        if (!traffic.waiting().isEmpty() || !swallowed.isEmpty()) {
             new Layer(drawing, input, swallowed).draw();
         }
     }
@@ -136,7 +136,7 @@ record HeldFrames(
             this.input = input;
             this.traffic = input.snapshot().traffic();
             this.swallowed = swallowed;
-            for (Held each : traffic.parked()) {
+            for (Held each : traffic.waiting()) {
                 queues.computeIfAbsent(Ends.of(each, lines), _ -> new ArrayList<>()).add(each);
             }
             Set<Ends> all = new HashSet<>(queues.keySet());

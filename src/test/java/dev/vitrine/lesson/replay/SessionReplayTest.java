@@ -426,7 +426,7 @@ final class SessionReplayTest {
 
     /// The number of a held Produce request; 0 for none.
     private static long held(Snapshot snapshot) {
-        return snapshot.traffic().parked().stream()
+        return snapshot.traffic().waiting().stream()
                 .filter(frame -> frame.isHeld() && frame.apiKey() == 0)
                 .mapToLong(Held::frame)
                 .max()

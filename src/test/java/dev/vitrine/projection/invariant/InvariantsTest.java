@@ -114,7 +114,7 @@ final class InvariantsTest {
 
     /// Kafka's `transactions` tool aborts a transaction that its coordinator does not know.
     @Test
-    void aMarkerWithoutADecisionIsNotJudged() {
+    void aMarkerWithoutADecisionIsNotChecked() {
         emit(payments(TransactionState.PREPARE_COMMIT));
         emit(marker(true));
         emit(payments(TransactionState.COMPLETE_COMMIT));
@@ -250,7 +250,7 @@ final class InvariantsTest {
     }
 
     @Test
-    void commitsInALogThatAnUncleanElectionCutAreNotJudged() {
+    void commitsInALogThatAnUncleanElectionCutAreNotChecked() {
         emit(offsetsLog(1, List.of(1), 0, 0));
         emit(offsetsLog(1, List.of(2), 2, 1));
         commit(1, 5, 850, false);
@@ -307,7 +307,7 @@ final class InvariantsTest {
         producer("all");
         lose();
         assertThat(violated()).isEmpty();
-        assertNotJudged(
+        assertNotChecked(
                 "orders-0", "broker 2 became its leader in epoch 5, and was neither in sync");
     }
 
@@ -372,7 +372,7 @@ final class InvariantsTest {
         losePower(2, 3);
         lose();
         assertThat(violated()).isEmpty();
-        assertNotJudged("orders-0", "the disks of brokers 2 and 3 lost data");
+        assertNotChecked("orders-0", "the disks of brokers 2 and 3 lost data");
     }
 
     @Test
@@ -395,7 +395,7 @@ final class InvariantsTest {
         emit(new Event.FaultInjected(Event.OUTSIDE, now, "wipe 3"));
         lose();
         assertThat(violated()).isEmpty();
-        assertNotJudged("orders-0", "the disk of broker 3 lost data");
+        assertNotChecked("orders-0", "the disk of broker 3 lost data");
     }
 
     @Test
@@ -416,19 +416,19 @@ final class InvariantsTest {
                         true));
         lose();
         assertThat(violated()).isEmpty();
-        assertNotJudged("orders-0", "the disk of broker 3 lost data");
+        assertNotChecked("orders-0", "the disk of broker 3 lost data");
     }
 
     @Test
-    void oneProducersRecordsAreNotJudgedAfterItRanWithLess() {
+    void oneProducersRecordsAreNotCheckedAfterItRanWithLess() {
         producer("1");
         producer("all");
         lose();
         assertThat(violated()).isEmpty();
-        assertNotJudged("records of checkout", "did not always use acks=all");
+        assertNotChecked("records of checkout", "did not always use acks=all");
     }
 
-    private void assertNotJudged(String... words) {
+    private void assertNotChecked(String... words) {
         assertThat(check("nothing-lost").exempted()).isEqualTo(1);
         assertThat(check("nothing-lost").exempt().getFirst().text()).contains(words);
     }
@@ -601,7 +601,7 @@ final class InvariantsTest {
     }
 
     @Test
-    void aWipedVoterThatHasCaughtUpIsJudgedAgain() {
+    void aWipedVoterThatHasCaughtUpIsCheckedAgain() {
         applied(1, 40, 5, "topic a is created");
         emit(new Event.FaultInjected(Event.OUTSIDE, now, "wipe 3"));
         emit(new Event.NodeStarted(3, now, true, true, 9_093, 0, ""));
@@ -619,7 +619,7 @@ final class InvariantsTest {
     }
 
     @Test
-    void nothingIsJudgedByEventsThatChangedPlaces() {
+    void nothingIsCheckedByEventsThatChangedPlaces() {
         projector.inOrder(false);
         emit(high(1, 20));
         emit(appended(1, 10, 19, 4));

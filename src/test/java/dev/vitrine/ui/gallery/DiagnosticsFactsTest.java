@@ -187,12 +187,12 @@ final class DiagnosticsFactsTest {
     }
 
     @Test
-    void whatIsNotJudgedSaysWhyAndComesBeforeWhatHoldsEverywhere() {
+    void whatIsNotCheckedSaysWhyAndComesBeforeWhatHoldsEverywhere() {
         List<DrawnElement> facts = drawing("checks-not-judged").facts();
         assertThat(facts.getFirst().text()).isEqualTo("nothing acknowledged is lost");
         assertThat(facts.getFirst().state()).isEqualTo("HOLDS");
         assertThat(facts.getFirst().tip()).contains("3 skipped");
-        assertThat(facts.subList(1, 4)).extracting(DrawnElement::state).containsOnly("NOT_JUDGED");
+        assertThat(facts.subList(1, 4)).extracting(DrawnElement::state).containsOnly("NOT_CHECKED");
         assertThat(facts.get(3).text())
                 .isEqualTo(
                         "orders-0 is no longer checked, because the disks of brokers 2 and 3 lost"

@@ -168,7 +168,7 @@ public final class ChecksView implements View {
     private static Line line(TextCanvas canvas, Exempt exempt) {
         String since =
                 say("for %s", NumberFormats.duration(canvas.input.nowMs() - exempt.sinceMs()));
-        return new Line("exempt-", "NOT_JUDGED", sentence(exempt.text()), since, exempt.about());
+        return new Line("exempt-", "NOT_CHECKED", sentence(exempt.text()), since, exempt.about());
     }
 
     private static void draw(
