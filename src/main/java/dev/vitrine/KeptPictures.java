@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,7 +29,7 @@ final class KeptPictures {
     private final Path folder;
 
     /// The files that no new picture was compared with so far.
-    private final SortedSet<Path> open = new TreeSet<>();
+    private final Set<Path> open = new TreeSet<>();
 
     private final List<String> differences = new ArrayList<>();
     private int compared;

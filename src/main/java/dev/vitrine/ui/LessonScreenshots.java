@@ -184,8 +184,8 @@ public final class LessonScreenshots extends ForwardingAudience implements AutoC
 
     @Override
     public CompletableFuture<Void> onTurn(Turn turn) {
-        play.onTurn(turn);
-        take(step + "-before");
+        play.show(() -> model.turnProperty().set(turn));
+        take(step + "-before", Prompt.TURN);
         return super.onTurn(turn);
     }
 

@@ -103,17 +103,20 @@ final class StillSnapshots {
     }
 
     private boolean isAtRest(Snapshot now) {
-        return clock.isPaused()
-                || isQuiet()
-                        && !activity.isBusy(now)
-                        && now.clients().stream().noneMatch(client -> isStarting(client, now));
+        if (clock.isPaused()) {
+            return true;
+        }
+        return isQuiet()
+                && !activity.isBusy(now)
+                && now.clients().stream().noneMatch(client -> isStarting(client, now));
     }
 
     /// Whether a consumer has neither fetched nor reached its group.
     private static boolean isStarting(ClientView client, Snapshot now) {
         return client.isHere()
                 && client.consumes()
-                && !client.requests().containsKey(RequestApi.FETCH.name())
+                && client.requests().keySet().stream()
+                        .noneMatch(api -> RequestApi.of(api) == RequestApi.FETCH)
                 && now.group(client.group()) == null;
     }
 
