@@ -441,12 +441,16 @@ public final class GroupHistoryFold implements Copyable {
         return rebalances.replace(rebalances.nextSeq() - 1, last -> last.andLate(1, 0));
     }
 
-    /// A member that joins again has given up the partitions that it had to give up.
+    /// A member that joins again has given up the partitions that it had to give up. Not so if it
+    /// has missed its assignment, which only a consumer of a lesson shows: it still reports them as
+    /// its own.
     private void joinsAnew(String client, long atMs) {
         String memberId = memberOf(client, "");
         List<TopicPartition> kept = new ArrayList<>(ownership.of(memberId));
         if (protocol == GroupProtocol.CLASSIC
-                && kept.removeIf(id -> ownership.isToGiveUp(id, memberId))) {
+                && kept.removeIf(id ->
+                        ownership.isToGiveUp(id, memberId)
+                                && !ownership.isReportedBy(memberId, id))) {
             ownership.has(memberId, kept, List.of());
             ownership.settle(atMs);
         }

@@ -202,6 +202,12 @@ final class OwnershipFold implements Copyable {
         said.keySet().retainAll(members);
     }
 
+    /// Whether a consumer of a lesson reports a partition as its own.
+    boolean isReportedBy(String member, TopicPartition id) {
+        Set<TopicPartition> its = said.get(member);
+        return its != null && its.contains(id);
+    }
+
     void gaveUp(String member, Collection<TopicPartition> ids) {
         said(member).removeAll(ids);
     }

@@ -219,6 +219,42 @@ class GroupHistoryTest {
         assertThat(past().rebalances().getLast().lost()).isEqualTo(2);
     }
 
+    /// The first member starts the second round before the other has its assignment. That one joins
+    /// again with all its partitions, and gives one up a round later.
+    @Test
+    void partitionOfAMemberThatMissedItsAssignmentIsLostOnce() {
+        twoMembersOfSixPartitions();
+        GroupMember a = member("a", 0, 1);
+        GroupMember b = member("b", 3, 4);
+        GroupMember bAsBefore = member("b", 3, 4, 5);
+        says("b", RebalanceStep.ASSIGNED, 3, 4, 5);
+        joins("c");
+        classic("PreparingRebalance", 1, member("a", 0, 1, 2), bAsBefore, member("c"));
+        classic("CompletingRebalance", 2, member("a", 0, 1, 2), bAsBefore, member("c"));
+        classic("Stable", 2, a, b, member("c"));
+        pass(1);
+        requests("JoinGroup", "a");
+        classic("PreparingRebalance", 2, a, b, member("c"));
+        pass(2);
+        requests("JoinGroup", "b");
+        classic("PreparingRebalance", 2, a, bAsBefore, member("c"));
+        pass(100);
+        classic("CompletingRebalance", 3, a, bAsBefore, member("c"));
+        classic("Stable", 3, a, b, member("c", 2));
+        pass(3);
+        says("b", RebalanceStep.REVOKED, 5);
+        requests("JoinGroup", "b");
+        classic("PreparingRebalance", 3, a, b, member("c", 2));
+        pass(100);
+        classic("CompletingRebalance", 4, a, b, member("c", 2));
+        classic("Stable", 4, a, b, member("c", 2, 5));
+
+        assertThat(told(5))
+                .isEqualTo(
+                        "b OWNED 1000+1000, b REVOKING 2000+106, UNOWNED 2106+100, c OWNED 2206");
+        assertThat(past().rebalances()).extracting(Rebalance::lost).containsExactly(0, 0, 1, 1);
+    }
+
     @Test
     void aMemberOfTheAppSaysThatItGaveUpBeforeItsCoordinatorKnows() {
         twoMembersOfSixPartitions();
