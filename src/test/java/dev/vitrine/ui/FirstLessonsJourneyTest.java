@@ -118,9 +118,10 @@ final class FirstLessonsJourneyTest {
         return lesson.chapterProperty().get() == 1 && lesson.stepProperty().get() == step;
     }
 
-    /// The first six lessons with the mouse and with keys, and two with unusual turns: a column
-    /// full of consumers, and a setting that restarts all brokers. `-Dlessons=epochs,racks` selects
-    /// others, and `-Dlessons=all` plays every lesson with the mouse.
+    /// The first six lessons with the mouse and with keys, and three with unusual turns: a column
+    /// full of consumers, a setting that restarts all brokers, and a picture that replaces the
+    /// stage. `-Dlessons=epochs,racks` selects others, and `-Dlessons=all` plays every lesson with
+    /// the mouse.
     static Stream<Arguments> lessons() {
         String wanted = System.getProperty("lessons", "");
         if (wanted.isEmpty()) {
@@ -129,7 +130,8 @@ final class FirstLessonsJourneyTest {
                             "first-record,same-key,four-cooks,commit-before-or-after,kill-the-leader,what-kafka-deletes"),
                     Stream.of(
                             Arguments.of("test-first-steps", true),
-                            Arguments.of("mistyped-topic", true)));
+                            Arguments.of("mistyped-topic", true),
+                            Arguments.of("rebalance", true)));
         }
         if (wanted.equals("all")) {
             return LESSONS.files().stream()

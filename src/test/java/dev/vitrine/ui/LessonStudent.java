@@ -150,13 +150,22 @@ final class LessonStudent {
         return turn == null ? 0 : turn.actions().size();
     }
 
-    /// The first control of the turn that is on the stage.
+    /// The first control of the turn that is on the stage. Buttons with words are pressed in the
+    /// order of the turn.
     private String control() {
-        List<DrawnElement> elements = open.window().layout().stage().drawing().facts();
-        return elements.stream()
-                .filter(element -> element.action() != null)
-                .filter(element -> List.of("STARTS", "STOPS").contains(element.state()))
-                .map(DrawnElement::id)
+        List<String> controls =
+                open.window().layout().stage().drawing().facts().stream()
+                        .filter(element -> element.action() != null)
+                        .filter(element -> List.of("STARTS", "STOPS").contains(element.state()))
+                        .map(DrawnElement::id)
+                        .toList();
+        return controls.stream()
+                .filter(id ->
+                        !id.startsWith("turn-")
+                                || controls.stream()
+                                        .noneMatch(other ->
+                                                other.startsWith("turn-")
+                                                        && other.compareTo(id) < 0))
                 .findFirst()
                 .orElseThrow(() ->
                         new AssertionError(

@@ -265,7 +265,12 @@ public final class LessonView extends BorderPane {
         List<Node> wanted =
                 hasPicture && !isAlone && !isLow ? List.of(stage, scaledPicture) : List.of(one);
         if (!pictures.getChildren().equals(wanted)) {
+            boolean hadFocus = pictures.isFocusWithin();
             pictures.getChildren().setAll(wanted);
+            if (hadFocus) {
+                // Otherwise some button would get it, and Space would press that.
+                focusText();
+            }
         }
         stage.setPrefHeight(pictures.getHeight() * (hasPicture ? STAGE_SHARE : 1));
         scaledPicture.setPrefHeight(pictures.getHeight() * (1 - STAGE_SHARE));
