@@ -89,9 +89,13 @@ public record ClusterConfig(
                 roles, rolesAreAsked, basePort, dataDir, settings, named, isRepeatable);
     }
 
-    /// With the same replicas and the same active controller in every run.
+    /// With the same replicas and the same active controller in every run. Brokers store their high
+    /// watermarks soon, so that it does not depend on the moment of a crash what they know
+    /// afterwards.
     public ClusterConfig repeatable() {
-        return new ClusterConfig(roles, rolesAreAsked, basePort, dataDir, settings, racks, true);
+        Map<String, String> all = new TreeMap<>(settings);
+        all.putIfAbsent(BrokerSettings.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS.name(), "200");
+        return new ClusterConfig(roles, rolesAreAsked, basePort, dataDir, all, racks, true);
     }
 
     /// @throws ClusterException with one sentence when no cluster can start like this

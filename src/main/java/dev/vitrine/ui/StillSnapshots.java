@@ -14,6 +14,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.Workload;
 
 import java.time.Duration;
@@ -111,13 +112,21 @@ final class StillSnapshots {
                 && now.clients().stream().noneMatch(client -> isStarting(client, now));
     }
 
-    /// Whether a consumer has neither fetched nor reached its group.
-    private static boolean isStarting(ClientView client, Snapshot now) {
-        return client.isHere()
-                && client.consumes()
-                && client.requests().keySet().stream()
-                        .noneMatch(api -> RequestApi.of(api) == RequestApi.FETCH)
-                && now.group(client.group()) == null;
+    /// Whether a consumer has not fetched or reached its group yet, or its first automatic commit
+    /// is still to come.
+    private boolean isStarting(ClientView client, Snapshot now) {
+        ConsumerPlan plan = workload.consumerPlan(client.name());
+        if (plan == null || !client.isHere()) {
+            return false;
+        }
+        GroupView group = now.group(plan.group());
+        if (group == null) {
+            return client.requests().keySet().stream()
+                    .noneMatch(api -> RequestApi.of(api) == RequestApi.FETCH);
+        }
+        return plan.commit() == ConsumerPlan.Commit.AUTO
+                && !group.lags().isEmpty()
+                && !group.isLagKnown();
     }
 
     private synchronized boolean isQuiet() {
