@@ -43,6 +43,7 @@ public final class Fx {
             // Another test class of this JVM was first.
         }
         Platform.setImplicitExit(false);
+        Platform.runLater(HeadlessScreen::addRowsBelow);
         started = true;
     }
 }

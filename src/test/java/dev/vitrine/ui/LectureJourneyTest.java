@@ -64,19 +64,8 @@ final class LectureJourneyTest {
             open = opened;
             lesson = opened.window().lesson();
             Await.until("the first step", this::waits);
-            moveToTheCorner();
             journey.run();
         }
-    }
-
-    /// JavaFX's headless platform does not clip. When the full screen ends, it may copy a last
-    /// frame of that size to the window's old place, and fails if that reaches beyond the screen.
-    private void moveToTheCorner() {
-        Fx.on(() -> {
-            window().setX(0);
-            window().setY(0);
-            return true;
-        });
     }
 
     private boolean waits() {
