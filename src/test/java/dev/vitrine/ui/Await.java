@@ -9,13 +9,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /// Waits for what the window comes to show: looks once a frame, on the JavaFX thread.
-final class Await {
+public final class Await {
     private static final long PATIENCE_S = 90;
 
     private Await() {}
 
     /// @param what for the message when it does not come
-    static void until(String what, BooleanSupplier condition) {
+    public static void until(String what, BooleanSupplier condition) {
         CompletableFuture<Boolean> seen = new CompletableFuture<>();
         AnimationTimer looking =
                 new AnimationTimer() {

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.lecture;
 
 import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.lecture.WindowMover.placeOf;
 
 import javafx.collections.ListChangeListener;
 import javafx.collections.ObservableList;
@@ -12,6 +13,8 @@ import javafx.util.Subscription;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Puts the lesson on the full screen and the speaker's window on another screen, also when a
@@ -24,6 +27,10 @@ final class LectureWindows {
 
     /// The window's place before the lecture.
     private final Rectangle2D before;
+
+    private final boolean wasMaximized;
+    private final WindowMover mover;
+    private boolean hasMoved;
 
     /// The screen for the class, also while its cable is pulled.
     private Rectangle2D wanted;
@@ -38,6 +45,8 @@ final class LectureWindows {
         this.screens = screens;
         this.speakerScene = speakerScene;
         this.before = placeOf(audience);
+        this.wasMaximized = audience.isMaximized();
+        this.mover = new WindowMover(audience);
         this.wanted = ScreenPlan.under(before, screens);
         // A hint would cover the stage, and Esc ends the lecture.
         audience.setFullScreenExitHint("");
@@ -48,18 +57,11 @@ final class LectureWindows {
                 audience.showingProperty()
                         .subscribe(isShown -> {
                             if (!isShown) {
+                                mover.stop();
                                 closeSpeaker();
                             }
                         });
         arrange();
-    }
-
-    private static Rectangle2D placeOf(Stage stage) {
-        return new Rectangle2D(
-                stage.getX(),
-                stage.getY(),
-                Math.max(0, stage.getWidth()),
-                Math.max(0, stage.getHeight()));
     }
 
     void arrange() {
@@ -67,16 +69,20 @@ final class LectureWindows {
             // While the screens change there may be none for a moment.
             return;
         }
-        ScreenPlan plan = ScreenPlan.of(screens, wanted);
-        if (!ScreenPlan.under(placeOf(audience), screens).equals(plan.audience())) {
-            audience.setFullScreen(false);
-            audience.setX(plan.audience().getMinX());
-            audience.setY(plan.audience().getMinY());
-        }
+        // The class must not see the notes. And an open window does not always move as requested.
+        closeSpeaker();
+        List<Rectangle2D> all = List.copyOf(screens);
+        Rectangle2D target = ScreenPlan.of(all, wanted).audience();
+        Predicate<Rectangle2D> isThere = place -> ScreenPlan.under(place, all).equals(target);
+        hasMoved |= !isThere.test(placeOf(audience));
+        mover.move(target, isThere, () -> fillScreens(all));
+    }
+
+    /// The lesson fills the screen on which it is, and the speaker gets another one.
+    private void fillScreens(List<Rectangle2D> all) {
+        ScreenPlan plan = ScreenPlan.of(all, ScreenPlan.under(placeOf(audience), all));
         audience.setFullScreen(true);
-        if (plan.speaker() == null) {
-            closeSpeaker();
-        } else {
+        if (plan.speaker() != null) {
             openSpeaker(plan.speaker());
         }
     }
@@ -99,10 +105,7 @@ final class LectureWindows {
             shown.setScene(speakerScene.get());
             speaker = shown;
         }
-        shown.setX(on.getMinX());
-        shown.setY(on.getMinY());
-        shown.setWidth(on.getWidth());
-        shown.setHeight(on.getHeight());
+        WindowMover.place(shown, on);
         shown.show();
     }
 
@@ -116,12 +119,15 @@ final class LectureWindows {
     void close() {
         screens.removeListener(onScreens);
         hiding.unsubscribe();
+        mover.stop();
         closeSpeaker();
         audience.setFullScreen(false);
-        boolean isThere = screens.stream().anyMatch(screen -> screen.intersects(before));
-        if (isThere && !placeOf(audience).equals(before)) {
-            audience.setX(before.getMinX());
-            audience.setY(before.getMinY());
+        if (hasMoved && screens.stream().anyMatch(screen -> screen.intersects(before))) {
+            // The next lecture may begin before the window is back.
+            mover.move(
+                    before,
+                    place -> place.equals(before) || audience.isFullScreen(),
+                    () -> audience.setMaximized(wasMaximized));
         }
     }
 }

@@ -2,5 +2,5 @@
 /// the speaker reads notes that nobody else sees.
 ///
 /// Read `Lecture` first. `LectureKeys` are its keys, `LectureWindows` puts the two windows on their
-/// screens, and `SpeakerView` is what the speaker sees.
+/// screens with a `WindowMover`, and `SpeakerView` is what the speaker sees.
 package dev.vitrine.ui.lecture;
