@@ -3,9 +3,9 @@ package dev.vitrine.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.cause.CauseChain;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
-import dev.vitrine.projection.snapshot.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;

@@ -3,6 +3,7 @@ package dev.vitrine.projection.snapshot;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.QuorumRole;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot.Controller;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;

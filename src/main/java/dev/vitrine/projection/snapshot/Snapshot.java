@@ -3,6 +3,7 @@ package dev.vitrine.projection.snapshot;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.NodeFaults;
 
 import org.jspecify.annotations.Nullable;
 

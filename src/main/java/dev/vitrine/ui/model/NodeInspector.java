@@ -4,7 +4,7 @@ import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.fault.Fault;
-import dev.vitrine.projection.snapshot.NodeFaults;
+import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;

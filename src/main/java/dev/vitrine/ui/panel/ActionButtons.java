@@ -4,8 +4,8 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
-import dev.vitrine.projection.snapshot.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;

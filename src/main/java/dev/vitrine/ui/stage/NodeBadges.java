@@ -3,7 +3,7 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
-import dev.vitrine.projection.snapshot.NodeFaults;
+import dev.vitrine.fault.NodeFaults;
 
 import java.util.ArrayList;
 import java.util.List;

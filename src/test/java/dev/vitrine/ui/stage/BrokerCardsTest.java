@@ -2,7 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.projection.snapshot.NodeFaults;
+import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.recording.Recording;

@@ -1,6 +1,4 @@
-package dev.vitrine.projection.snapshot;
-
-import dev.vitrine.fault.Fault;
+package dev.vitrine.fault;
 
 /// The faults of a node's disk and clock that are in effect. They outlive the node's process.
 ///
@@ -11,7 +9,7 @@ import dev.vitrine.fault.Fault;
 public record NodeFaults(int slowDiskMs, boolean diskFull, long skewMs, boolean wiped) {
     public static final NodeFaults NONE = new NodeFaults(0, false, 0, false);
 
-    NodeFaults after(Fault.OfNode fault) {
+    public NodeFaults after(Fault.OfNode fault) {
         return switch (fault) {
             case Fault.SlowDisk(int _, int ms) -> new NodeFaults(ms, diskFull, skewMs, wiped);
             case Fault.FullDisk _ -> new NodeFaults(slowDiskMs, true, skewMs, wiped);
@@ -29,7 +27,7 @@ public record NodeFaults(int slowDiskMs, boolean diskFull, long skewMs, boolean 
     }
 
     /// After the node has started again, with what its disk holds.
-    NodeFaults afterStart() {
+    public NodeFaults afterStart() {
         return new NodeFaults(slowDiskMs, diskFull, skewMs, false);
     }
 
