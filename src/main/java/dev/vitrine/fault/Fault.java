@@ -4,6 +4,8 @@ import static dev.vitrine.fault.FaultDescription.happens;
 import static dev.vitrine.fault.FaultDescription.lasts;
 import static dev.vitrine.fault.FaultDescription.repairs;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -28,6 +30,20 @@ public sealed interface Fault {
         int node();
     }
 
+    /// Something that ends, starts, pauses or resumes a node's process.
+    sealed interface OfProcess extends OfNode {}
+
+    /// Something that happens to a node's disk or clock. If it lasts, it outlives the process.
+    sealed interface OfMachine extends OfNode {
+        /// Whether the node's process may end because of it, sooner or later.
+        boolean mayEndProcess();
+
+        /// Whether it ends or replaces a fault of the same node that is in effect.
+        default boolean ends(OfMachine earlier) {
+            return earlier.getClass() == getClass() || equals(earlier.end());
+        }
+    }
+
     /// Something that happens to the frames on some links, until it is repaired.
     sealed interface OfLinks extends Fault {}
 
@@ -43,7 +59,7 @@ public sealed interface Fault {
 
     /// Ends a node's process abruptly. Its disk keeps what was written. When the power is lost too,
     /// the disk keeps only what was flushed.
-    record Kill(int node, boolean powerLoss) implements OfNode {
+    record Kill(int node, boolean powerLoss) implements OfProcess {
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String name = names.apply(node);
@@ -58,7 +74,7 @@ public sealed interface Fault {
     }
 
     /// Shuts a node down cleanly.
-    record Stop(int node) implements OfNode {
+    record Stop(int node) implements OfProcess {
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String name = names.apply(node);
@@ -73,7 +89,7 @@ public sealed interface Fault {
     }
 
     /// Starts a node that is down, with its disk and its ports.
-    record Restart(int node) implements OfNode {
+    record Restart(int node) implements OfProcess {
         @Override
         public FaultDescription description(IntFunction<String> names) {
             return repairs(FaultVerb.RESTART, node, names.apply(node) + " is started again", "")
@@ -82,7 +98,12 @@ public sealed interface Fault {
     }
 
     /// Deletes all files of a node that is down.
-    record Wipe(int node) implements OfNode {
+    record Wipe(int node) implements OfMachine {
+        @Override
+        public boolean mayEndProcess() {
+            return false;
+        }
+
         @Override
         public FaultDescription description(IntFunction<String> names) {
             return happens(
@@ -93,7 +114,7 @@ public sealed interface Fault {
     }
 
     /// Suspends a node's process: its connections stay open, but it answers nothing.
-    record Pause(int node) implements OfNode {
+    record Pause(int node) implements OfProcess {
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String name = names.apply(node);
@@ -108,7 +129,7 @@ public sealed interface Fault {
     }
 
     /// Resumes a paused node. It notices that time has passed.
-    record Resume(int node) implements OfNode {
+    record Resume(int node) implements OfProcess {
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String name = names.apply(node);
@@ -121,7 +142,12 @@ public sealed interface Fault {
     /// backwards: a clock that is set back waits until the others catch up.
     ///
     /// @param ms how far ahead; 0 for the right time, at most [#SKEW_MS_MAX] either way
-    record Skew(int node, long ms) implements OfNode {
+    record Skew(int node, long ms) implements OfMachine {
+        @Override
+        public boolean mayEndProcess() {
+            return false;
+        }
+
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String operands = node + " " + ms;
@@ -155,7 +181,12 @@ public sealed interface Fault {
     /// Slows down a node's disk. The node waits for each write.
     ///
     /// @param ms how long a write takes; 0 for a fast disk again, at most [#DELAY_MS_MAX]
-    record SlowDisk(int node, int ms) implements OfNode {
+    record SlowDisk(int node, int ms) implements OfMachine {
+        @Override
+        public boolean mayEndProcess() {
+            return false;
+        }
+
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String operands = node + " " + ms;
@@ -173,7 +204,12 @@ public sealed interface Fault {
     }
 
     /// Fills a node's disk. As in Kafka, a broker ends when its only log directory fails.
-    record FullDisk(int node) implements OfNode {
+    record FullDisk(int node) implements OfMachine {
+        @Override
+        public boolean mayEndProcess() {
+            return true;
+        }
+
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String disk = "the disk of " + names.apply(node);
@@ -187,7 +223,17 @@ public sealed interface Fault {
     }
 
     /// Makes a node's disk fast again and frees its space.
-    record MendDisk(int node) implements OfNode {
+    record MendDisk(int node) implements OfMachine {
+        @Override
+        public boolean mayEndProcess() {
+            return false;
+        }
+
+        @Override
+        public boolean ends(OfMachine earlier) {
+            return earlier instanceof SlowDisk || earlier instanceof FullDisk;
+        }
+
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String disk = "the disk of " + names.apply(node);
@@ -200,7 +246,12 @@ public sealed interface Fault {
     }
 
     /// Corrupts one byte of the newest batch in a node's log of a partition.
-    record Corrupt(int node, String topic, int partition) implements OfNode {
+    record Corrupt(int node, String topic, int partition) implements OfMachine {
+        @Override
+        public boolean mayEndProcess() {
+            return true;
+        }
+
         @Override
         public FaultDescription description(IntFunction<String> names) {
             String log = topic + "-" + partition;
@@ -380,6 +431,11 @@ public sealed interface Fault {
     /// The fault as lessons and `serve` write it: `slow-disk 2 50`.
     default String text() {
         return description(String::valueOf).text();
+    }
+
+    /// The repair that ends it. Null for a repair, and for a fault that does not last.
+    default @Nullable Fault end() {
+        return description(String::valueOf).end();
     }
 
     /// Reads a fault as lessons and `serve` write it:

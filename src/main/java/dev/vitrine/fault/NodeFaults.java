@@ -1,37 +1,53 @@
 package dev.vitrine.fault;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /// The faults of a node's disk and clock that are in effect. They outlive the node's process.
 ///
-/// @param slowDiskMs how long a write takes; 0 when the disk is fast
-/// @param diskFull whether the disk is full
-/// @param skewMs how far the clock is ahead; negative when it is behind
+/// @param lasting those that wait for their repair, the oldest first
 /// @param wiped whether the disk was wiped after the process ended
-public record NodeFaults(int slowDiskMs, boolean diskFull, long skewMs, boolean wiped) {
-    public static final NodeFaults NONE = new NodeFaults(0, false, 0, false);
+public record NodeFaults(List<Fault.OfMachine> lasting, boolean wiped) {
+    public static final NodeFaults NONE = new NodeFaults(List.of(), false);
 
-    public NodeFaults after(Fault.OfNode fault) {
-        return switch (fault) {
-            case Fault.SlowDisk(int _, int ms) -> new NodeFaults(ms, diskFull, skewMs, wiped);
-            case Fault.FullDisk _ -> new NodeFaults(slowDiskMs, true, skewMs, wiped);
-            case Fault.MendDisk _ -> new NodeFaults(0, false, skewMs, wiped);
-            case Fault.Skew(int _, long ms) -> new NodeFaults(slowDiskMs, diskFull, ms, wiped);
-            case Fault.Wipe _ -> new NodeFaults(slowDiskMs, diskFull, skewMs, true);
-            case Fault.Kill _,
-                    Fault.Stop _,
-                    Fault.Restart _,
-                    Fault.Pause _,
-                    Fault.Resume _,
-                    Fault.Corrupt _ ->
-                    this;
-        };
+    public NodeFaults {
+        lasting = List.copyOf(lasting);
+    }
+
+    public NodeFaults after(Fault.OfMachine fault) {
+        List<Fault.OfMachine> now = new ArrayList<>(lasting);
+        now.removeIf(fault::ends);
+        if (fault.end() != null) {
+            now.add(fault);
+        }
+        return new NodeFaults(now, wiped || fault instanceof Fault.Wipe);
     }
 
     /// After the node has started again, with what its disk holds.
     public NodeFaults afterStart() {
-        return new NodeFaults(slowDiskMs, diskFull, skewMs, false);
+        return new NodeFaults(lasting, false);
+    }
+
+    /// How long a write takes; 0 when the disk is fast.
+    public int slowDiskMs() {
+        return find(Fault.SlowDisk.class).map(Fault.SlowDisk::ms).orElse(0);
+    }
+
+    public boolean diskFull() {
+        return find(Fault.FullDisk.class).isPresent();
+    }
+
+    /// How far the clock is ahead; negative when it is behind.
+    public long skewMs() {
+        return find(Fault.Skew.class).map(Fault.Skew::ms).orElse(0L);
     }
 
     public boolean diskNeedsMending() {
-        return slowDiskMs > 0 || diskFull;
+        return slowDiskMs() > 0 || diskFull();
+    }
+
+    private <T> Optional<T> find(Class<T> kind) {
+        return lasting.stream().filter(kind::isInstance).map(kind::cast).findFirst();
     }
 }

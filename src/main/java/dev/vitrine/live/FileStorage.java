@@ -238,14 +238,6 @@ final class FileStorage implements Storage {
         full = isFull;
     }
 
-    int slowMs() {
-        return slowMs;
-    }
-
-    boolean isFull() {
-        return full;
-    }
-
     /// How long the writes since the last call take, if the disk is slow.
     long takeOwedMs() {
         boolean owes = wrote && slowMs > 0;

@@ -80,15 +80,7 @@ final class Injector {
             if (member.state() == NodeStatus.State.PAUSED) {
                 faults.add(new Fault.Pause(member.id));
             }
-            if (member.skewMs != 0) {
-                faults.add(new Fault.Skew(member.id, member.skewMs));
-            }
-            if (member.storage.slowMs() > 0) {
-                faults.add(new Fault.SlowDisk(member.id, member.storage.slowMs()));
-            }
-            if (member.storage.isFull()) {
-                faults.add(new Fault.FullDisk(member.id));
-            }
+            faults.addAll(member.faults().lasting());
         }
         return faults;
     }
@@ -295,6 +287,9 @@ final class Injector {
     }
 
     private CompletableFuture<Void> inEffect(List<CompletableFuture<Boolean>> nodes, Fault fault) {
+        if (fault instanceof Fault.OfMachine ofMachine) {
+            member(ofMachine.node()).add(ofMachine);
+        }
         return CompletableFuture.allOf(nodes.toArray(CompletableFuture[]::new))
                 .thenRun(() ->
                         events.accept(

@@ -1,5 +1,8 @@
 package dev.vitrine.live;
 
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.NodeFaults;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -22,6 +25,8 @@ final class ManagedNode {
     /// How far its clock is off. This also holds after a restart.
     volatile long skewMs;
 
+    private NodeFaults faults = NodeFaults.NONE;
+
     ManagedNode(
             int id,
             Role role,
@@ -35,6 +40,15 @@ final class ManagedNode {
         this.ports = ports;
         this.settings = settings;
         this.storage = storage;
+    }
+
+    /// The faults that were applied to its disk and clock.
+    synchronized NodeFaults faults() {
+        return faults;
+    }
+
+    synchronized void add(Fault.OfMachine fault) {
+        faults = faults.after(fault);
     }
 
     NodeStatus.State state() {

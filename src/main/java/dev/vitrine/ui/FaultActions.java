@@ -28,12 +28,12 @@ record FaultActions(CurrentSession current) {
 
     /// What undoes a fault that is not in effect yet.
     private Consumer<Session> back(Fault fault) {
-        if (describe(fault).end() instanceof Fault.Restart restart) {
+        if (fault.end() instanceof Fault.Restart restart) {
             return now -> now.apply(restart);
         }
         List<Fault> before = current.faults();
-        if (fault instanceof Fault.FullDisk(int node)) {
-            // A broker whose disk is full ends as soon as it writes.
+        if (fault instanceof Fault.OfMachine ofMachine && ofMachine.mayEndProcess()) {
+            int node = ofMachine.node();
             Session session = current.session();
             boolean ran = session != null && !isDown(session.cluster(), node);
             return now -> {
@@ -53,7 +53,7 @@ record FaultActions(CurrentSession current) {
 
     /// Ends one fault that lasts, and no other.
     void end(Fault fault) {
-        Fault end = describe(fault).end();
+        Fault end = fault.end();
         if (end == null) {
             return;
         }
@@ -67,7 +67,7 @@ record FaultActions(CurrentSession current) {
     /// Ends the faults in effect that are not wanted, and applies those wanted that are missing.
     private static void restore(Session session, List<Fault> wanted) {
         for (Fault fault : session.cluster().faults()) {
-            Fault end = wanted.contains(fault) ? null : describe(fault).end();
+            Fault end = wanted.contains(fault) ? null : fault.end();
             // A repair may end several faults: healing a link does.
             if (end != null && session.cluster().faults().contains(fault)) {
                 session.apply(end);

@@ -172,7 +172,7 @@ final class FaultEffects implements AutoCloseable {
     /// The window can undo only the faults that the cluster lists. A node that is down is not one
     /// of them.
     private void checkListed(Fault fault) {
-        Fault end = fault.description(String::valueOf).end();
+        Fault end = fault.end();
         if (end != null
                 && !(end instanceof Fault.Restart)
                 && !kafka.cluster.faults().contains(fault)) {

@@ -3,6 +3,7 @@ package dev.vitrine.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.cause.CauseChain;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
@@ -91,7 +92,10 @@ class BrokerFaultsTest extends EventsByHand {
         fault("skew 2 5000");
         kill(2);
         emit(new Event.NodeStarted(2, now, true, true, 9_092, 0, ""));
-        assertThat(node(2).faults()).isEqualTo(new NodeFaults(50, true, 5_000, false));
+        assertThat(node(2).faults().lasting())
+                .containsExactly(
+                        new Fault.SlowDisk(2, 50), new Fault.FullDisk(2), new Fault.Skew(2, 5_000));
+        assertThat(node(2).faults().wiped()).isFalse();
         fault("mend-disk 2");
         fault("skew 2 0");
         assertThat(node(2).faults()).isEqualTo(NodeFaults.NONE);

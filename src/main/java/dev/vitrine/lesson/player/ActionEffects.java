@@ -196,10 +196,9 @@ final class ActionEffects {
             case Fault.Resume(int node) -> isIn(node, NodeStatus.State.RUNNING);
             case Fault.Pause(int node) -> isIn(node, NodeStatus.State.PAUSED);
             case Fault.OfLinks links -> Effect.of(isInEffect(links));
-            case Fault.SlowDisk _, Fault.FullDisk _, Fault.Skew _ ->
+            case Fault.OfMachine _ ->
                     cluster.faults().contains(fault) ? Effect.THERE : Effect.INVISIBLE;
-            case Fault.MendDisk _, Fault.Wipe _, Fault.Corrupt _, Fault.OfFrame _ ->
-                    Effect.INVISIBLE;
+            case Fault.OfFrame _ -> Effect.INVISIBLE;
         };
     }
 

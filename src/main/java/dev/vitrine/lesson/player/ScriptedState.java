@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -81,21 +82,11 @@ final class ScriptedState {
 
     private void add(Fault fault) {
         switch (fault) {
-            // A broker may end by itself when its disk is full or has a damaged file.
-            case Fault.Kill _,
-                    Fault.Stop _,
-                    Fault.Restart _,
-                    Fault.Pause _,
-                    Fault.Resume _,
-                    Fault.FullDisk _,
-                    Fault.Corrupt _ ->
-                    processes.put(((Fault.OfNode) fault).node(), fault);
+            case Fault.OfProcess ofProcess -> processes.put(ofProcess.node(), fault);
+            case Fault.OfMachine ofMachine when ofMachine.mayEndProcess() ->
+                    processes.put(ofMachine.node(), fault);
             case Fault.OfLinks ofLinks -> links = links.with(ofLinks);
-            case Fault.Wipe _,
-                    Fault.Skew _,
-                    Fault.SlowDisk _,
-                    Fault.MendDisk _,
-                    Fault.OfFrame _ -> {}
+            case Fault.OfMachine _, Fault.OfFrame _ -> {}
         }
     }
 
@@ -139,8 +130,12 @@ final class ScriptedState {
         }
         if (node.state() == NodeStatus.State.DOWN || node.state() == NodeStatus.State.STOPPING) {
             List<Action> repairs = new ArrayList<>();
-            if (cluster.faults().contains(new Fault.FullDisk(node.node()))) {
-                repairs.add(Action.of(new Fault.MendDisk(node.node())));
+            for (Fault fault : cluster.faults()) {
+                if (fault instanceof Fault.OfMachine cause
+                        && cause.node() == node.node()
+                        && cause.mayEndProcess()) {
+                    repairs.add(Action.of(Objects.requireNonNull(cause.end())));
+                }
             }
             repairs.add(Action.of(new Fault.Restart(node.node())));
             all.add(ofNode(Kind.GONE, node, repairs));
@@ -162,7 +157,7 @@ final class ScriptedState {
                     fault instanceof Fault.Cut
                             || fault instanceof Fault.Hold
                             || fault instanceof Fault.Drop;
-            Fault end = fault.description(String::valueOf).end();
+            Fault end = fault.end();
             if (isObstacle && end != null && !links.faults().contains(fault)) {
                 repairs.add(Action.of(end));
             }

@@ -91,10 +91,10 @@ public final class NodesFold implements Copyable {
             activity.emit(event.atMs(), Tone.WARNING, new Subject.OfCluster(), event.words());
             return;
         }
-        if (fault instanceof Fault.OfNode ofNode) {
-            NodeView node = nodes.get(ofNode.node());
+        if (fault instanceof Fault.OfMachine ofMachine) {
+            NodeView node = nodes.get(ofMachine.node());
             if (node != null) {
-                put(node.withFaults(node.faults().after(ofNode)));
+                put(node.withFaults(node.faults().after(ofMachine)));
             }
         }
         FaultText text = new FaultText(this::text);

@@ -3,8 +3,6 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.text.Texts.sentence;
 
-import dev.vitrine.fault.Fault;
-import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -39,7 +37,7 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
         if (!node.detail().isEmpty()) {
             details.add(new Detail(say("Why"), sentence(node.detail()), "", Tone.BAD));
         }
-        addFaults(node.faults(), details);
+        FaultLabel.allOf(node.faults()).forEach(label -> details.add(label.detail()));
         details.add(Detail.of(say("Roles"), roles(node)));
         if (node.broker()) {
             details.add(Detail.of(say("Client address"), "127.0.0.1:" + node.brokerPort()));
@@ -72,26 +70,6 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
                             Tone.WARNING));
         }
         return node.broker() ? withReplicas(node, details) : inspection(node, details, List.of());
-    }
-
-    private static void addFaults(NodeFaults faults, List<Detail> details) {
-        if (faults.wiped()) {
-            details.add(
-                    new Detail(say("Disk"), say("wiped"), say("all data is gone"), Tone.WARNING));
-        }
-        if (faults.diskFull()) {
-            details.add(new Detail(say("Disk"), say("full"), say("writes fail"), Tone.WARNING));
-        }
-        if (faults.slowDiskMs() > 0) {
-            String takes = say("a write takes %s ms", faults.slowDiskMs());
-            details.add(new Detail(say("Disk"), say("slow"), takes, Tone.WARNING));
-        }
-        if (faults.skewMs() != 0) {
-            String way = say(faults.skewMs() > 0 ? "ahead" : "behind");
-            details.add(
-                    new Detail(
-                            say("Clock"), Fault.Skew.duration(faults.skewMs()), way, Tone.WARNING));
-        }
     }
 
     private Inspection withReplicas(NodeView node, List<Detail> details) {

@@ -18,6 +18,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.FaultLabel;
 import dev.vitrine.ui.model.NodeStateText;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
@@ -308,13 +309,13 @@ final class CardHeader {
             return true;
         }
         double whole = more - GAP;
-        for (NodeBadges.Badge each : faults.badges()) {
-            whole += width(each.text()) + GAP;
+        for (FaultLabel each : faults.badges()) {
+            whole += width(each.badge()) + GAP;
         }
         Tint edge = Tint.of(Ink.WARNING);
         if (hasRoom(whole)) {
-            for (NodeBadges.Badge each : faults.badges()) {
-                badge(each.id(), each.text(), each.text(), Ink.WARNING_TEXT, on, edge);
+            for (FaultLabel each : faults.badges()) {
+                badge(each.id(), each.badge(), each.badge(), Ink.WARNING_TEXT, on, edge);
             }
         } else if (hasRoom(width(faults.summary()) + more)) {
             badge("faults-", faults.summary(), faults.text(), Ink.WARNING_TEXT, on, edge);
