@@ -49,22 +49,7 @@ import java.util.concurrent.TimeoutException;
 @Command(
         name = "serve",
         description = "Run a cluster without a window.",
-        footer = {
-            "",
-            "Type actions on standard input, one per line. Each gets a one-line answer:",
-            "  kill 2, power-loss 2, stop 2, restart 2, wipe 2, pause 2, resume 2,",
-            "  skew 2 5000, slow-disk 2 50, full-disk 2, mend-disk 2, corrupt 2 orders-0,",
-            "  cut 1 3, cut-one-way 1 3, delay 1->3 200, drop PRODUCE clients->2,",
-            "  heal, heal 1 3,",
-            "  cut checkout any (checkout is a client's id),",
-            "  hold FETCH 2->1, deliver FETCH 2->1, swallow 2->1, deliver #17,",
-            "  delay #17 500, release,",
-            "  time pause, time resume, time step, time 1/20, time to election, quit.",
-            "You can also type the actions of lesson steps, in JSON. Examples:",
-            "  { \"createTopic\": { \"name\": \"orders\", \"partitions\": 3 } }",
-            "  { \"startProducer\": { \"name\": \"shop\", \"topic\": \"orders\" } }",
-            "  { \"send\": { \"producer\": \"shop\", \"records\": 10 } }"
-        },
+        modelTransformer = ServeHelp.class,
         sortOptions = false)
 final class Serve implements Callable<Integer> {
     private static final int BROKERS_DEFAULT = 3;

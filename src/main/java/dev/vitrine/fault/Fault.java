@@ -438,15 +438,12 @@ public sealed interface Fault {
         return description(String::valueOf).end();
     }
 
-    /// Reads a fault as lessons and `serve` write it:
+    /// Reads a fault as lessons and `serve` write it. Each [FaultVerb] has an example. Other forms:
     ///
     /// ```text
-    /// kill 2   power-loss 2   stop 2   restart 2   wipe 2   pause 2   resume 2   skew 2 5000
-    /// slow-disk 2 50   full-disk 2   mend-disk 2   corrupt 2 orders-0
-    /// cut 1 3   cut-one-way 1 3   delay 1->3 200   delay FETCH 2->1 50..300   drop PRODUCE clients->2
-    /// cut checkout 2   drop FETCH billing-1->any   heal   heal 1 3
-    /// hold 2->1   hold FETCH 2->1   hold FETCH 2->1 controller   release   release FETCH 2->1
-    /// deliver   deliver FETCH 2->1   swallow 2->1   deliver #17   swallow #17   delay #17 500
+    /// delay FETCH 2->1 50..300   cut checkout 2   drop FETCH billing-1->any   heal
+    /// hold 2->1   hold FETCH 2->1 controller   release
+    /// deliver   deliver #17   swallow #17   delay #17 500
     /// ```
     ///
     /// The ends of a link are node numbers, client ids ([LinkEnd#isName] says which), `clients` or

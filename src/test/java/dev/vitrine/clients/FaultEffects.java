@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -311,8 +312,11 @@ final class FaultEffects implements AutoCloseable {
     private void mend() throws Exception {
         apply(new Fault.Release(Route.ALL));
         apply(Fault.Heal.ALL);
-        apply(new Fault.MendDisk(victim));
-        apply(new Fault.Skew(victim, 0));
+        for (Fault fault : kafka.cluster.faults()) {
+            if (fault instanceof Fault.OfMachine) {
+                apply(Objects.requireNonNull(fault.end()));
+            }
+        }
         switch (kafka.cluster.nodes().get(victim - 1).state()) {
             case DOWN -> {
                 awaitFenced();

@@ -7,6 +7,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Arrays;
@@ -69,6 +70,12 @@ class FaultTest {
             })
     void wordsAndFaultsAreTheSame(String words) {
         assertThat(Fault.parse(words).text()).isEqualTo(words);
+    }
+
+    @ParameterizedTest
+    @EnumSource(FaultVerb.class)
+    void exampleOfEachVerbIsAFault(FaultVerb verb) {
+        assertThat(Fault.parse(verb.example()).text()).isEqualTo(verb.example());
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.vitrine.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.FaultVerb;
 import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.lesson.file.ObjectSchema;
 
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The guide for authors of lessons matches the code. `mvn test -Dtest=LessonGuideTest
-/// -Dguide=write` updates its tables of functions and actions.
+/// -Dguide=write` updates its tables of functions, actions and faults.
 final class LessonGuideTest {
     private static final Path PAGE = Path.of("scenarios", "README.md");
 
@@ -28,6 +29,15 @@ final class LessonGuideTest {
     @Test
     void tableOfActionsMatchesTheSchema() throws IOException {
         check("actions", actions());
+    }
+
+    @Test
+    void tableOfFaultsMatchesTheCode() throws IOException {
+        StringBuilder table = new StringBuilder("| fault | what it does |\n|---|---|\n");
+        for (FaultVerb each : FaultVerb.values()) {
+            table.append("| `%s` | %s |\n".formatted(each.example(), each.help()));
+        }
+        check("faults", table.toString());
     }
 
     /// @param name the name of the table in the comments around it
