@@ -15,7 +15,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -106,6 +108,7 @@ public final class Main implements Callable<Integer> {
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExecutionStrategy(Main::execute)
                 .setParameterExceptionHandler((error, ignored) -> {
                     err.println(sentence(error.getMessage()));
                     return REJECTED;
@@ -120,6 +123,19 @@ public final class Main implements Callable<Integer> {
                     return BUG;
                 })
                 .execute(args);
+    }
+
+    /// A subcommand would ignore a file or a folder that stands before its name.
+    private static int execute(ParseResult parsed) {
+        Main main = parsed.commandSpec().commandLine().getCommand();
+        if (parsed.hasSubcommand() && (main.file != null || main.data != null)) {
+            String name = parsed.subcommand().commandSpec().name();
+            throw new ParameterException(
+                    parsed.commandSpec().commandLine(),
+                    "'%s' cannot stand before %s; vitrine %s --help shows how to use it"
+                            .formatted(main.file != null ? main.file : "--data", name, name));
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     /// Opens the window, with a recording or a stored cluster if the arguments name one.

@@ -50,6 +50,8 @@ class BadInputTest {
                     pom.xml                                  | pom.xml is corrupt, or not a Vitrine recording
                     --data src/test                          | there is no cluster in src/test
                     --data src/test pom.xml                  | but not both
+                    help lessons                             | 'help' cannot stand before lessons; vitrine lessons --help
+                    --data=somewhere lessons                 | '--data' cannot stand before lessons
                     serve extra                              | 'extra'
                     serve --nonsense                         | '--nonsense'
                     serve --brokers 0                        | 1 to 9 nodes, not 0
