@@ -105,7 +105,7 @@ final class TurnButtons {
         return Math.ceil(drawing.width(text, TextStyle.STRONG)) + 2 * PADDING;
     }
 
-    private static String text(Action action, PanelTexts texts) {
+    static String text(Action action, PanelTexts texts) {
         return switch (action) {
             case Action.CreatePartitions(String topic, int partitions, var _) ->
                     texts.say(StageText.ADD_PARTITIONS, topic, partitions);
