@@ -23,6 +23,11 @@ final class LanguageOption {
                             + " Texts without a translation stay in English.")
     private @Nullable String language;
 
+    /// Null without the option.
+    @Nullable String typed() {
+        return language;
+    }
+
     /// The lessons that are part of the application.
     LessonLibrary library() {
         String chosen = language == null ? LessonLibrary.ofSystem() : language;

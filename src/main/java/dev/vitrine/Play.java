@@ -105,7 +105,7 @@ final class Play implements Callable<Integer> {
         Lesson parsed = in.read(file);
         int slowdown = slowdown();
         if (opensWindow()) {
-            WindowLauncher.open(file, timings, slowdown);
+            WindowLauncher.open(file, timings, slowdown, in.typed());
             return 0;
         }
         CommandException.checkRange("--patience", patience, 1, PATIENCE_MAX);

@@ -80,8 +80,7 @@ final class Lessons implements LessonPanel.Actions {
             Notifications notifications,
             Runnable started,
             Runnable left) {
-        String language = preferences.language().orElse(library.language());
-        this.library = library.languages().contains(language) ? library.in(language) : library;
+        this.library = library;
         this.preferences = preferences;
         this.model = model;
         this.sessions = sessions;

@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.file.LessonLibrary;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 /// @param data the folder of the cluster for free play; null for a new cluster
 /// @param welcomes whether the window opens with the first screen, unless the user left it with all
 ///   panels
+/// @param language for this run only; null for the one that the user chose in the window
 record StartOptions(
         int brokers,
         int basePort,
@@ -24,9 +26,10 @@ record StartOptions(
         int slowdown,
         @Nullable Path run,
         @Nullable Path data,
-        boolean welcomes) {
+        boolean welcomes,
+        @Nullable String language) {
     static StartOptions ofWelcome() {
-        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, null, null, true);
+        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, null, null, true, null);
     }
 
     static StartOptions ofFreePlay() {
@@ -34,19 +37,27 @@ record StartOptions(
     }
 
     static StartOptions ofFreePlay(int basePort) {
-        return new StartOptions(3, basePort, null, null, 1, null, null, false);
+        return new StartOptions(3, basePort, null, null, 1, null, null, false, null);
     }
 
-    static StartOptions ofLesson(Path lesson, @Nullable TimingPreset timings, int slowdown) {
+    static StartOptions ofLesson(
+            Path lesson, @Nullable TimingPreset timings, int slowdown, @Nullable String language) {
         return new StartOptions(
-                3, Session.FIRST_PORT, lesson, timings, slowdown, null, null, false);
+                3, Session.FIRST_PORT, lesson, timings, slowdown, null, null, false, language);
     }
 
     static StartOptions ofRun(Path run) {
-        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, run, null, false);
+        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, run, null, false, null);
     }
 
     static StartOptions ofData(Path folder) {
-        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, null, folder, false);
+        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, null, folder, false, null);
+    }
+
+    /// The lessons in the language with which the window opens.
+    LessonLibrary inItsLanguage(LessonLibrary library, WindowPreferences preferences) {
+        String wanted =
+                language != null ? language : preferences.language().orElse(library.language());
+        return library.languages().contains(wanted) ? library.in(wanted) : library;
     }
 }

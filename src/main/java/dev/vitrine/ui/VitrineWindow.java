@@ -171,7 +171,7 @@ final class VitrineWindow implements AutoCloseable {
                         focus);
         lessons =
                 new Lessons(
-                        library,
+                        options.inItsLanguage(library, preferences),
                         preferences,
                         lesson,
                         sessions,

@@ -40,8 +40,10 @@ public final class WindowLauncher {
     /// @param lesson the lesson's file
     /// @param timings null for the lesson's own
     /// @param slowdown how many real seconds a second of the cluster takes, 1 or more
-    public static void open(Path lesson, @Nullable TimingPreset timings, int slowdown) {
-        launch(StartOptions.ofLesson(lesson, timings, slowdown));
+    /// @param language null for the one that the user chose in the window
+    public static void open(
+            Path lesson, @Nullable TimingPreset timings, int slowdown, @Nullable String language) {
+        launch(StartOptions.ofLesson(lesson, timings, slowdown, language));
     }
 
     private static void launch(StartOptions with) {

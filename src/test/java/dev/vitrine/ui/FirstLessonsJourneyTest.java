@@ -29,7 +29,7 @@ final class FirstLessonsJourneyTest {
     @Test
     void studentGoesOneStepBackAndReadsWithAScreenReader() {
         Path file = LESSONS.find("first-record").orElseThrow();
-        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false);
+        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
         try (OpenWindow open = OpenWindow.with(start, LESSONS)) {
             LessonModel lesson = open.window().lesson();
             LessonStudent student = new LessonStudent(open, false);
@@ -98,7 +98,8 @@ final class FirstLessonsJourneyTest {
 
     private static OpenWindow openFirstLesson() {
         Path file = LESSONS.find("first-record").orElseThrow();
-        return OpenWindow.with(new StartOptions(3, 0, file, null, 1, null, null, false), LESSONS);
+        return OpenWindow.with(
+                new StartOptions(3, 0, file, null, 1, null, null, false, null), LESSONS);
     }
 
     private static String text(OpenWindow open, String id) {
@@ -151,7 +152,7 @@ final class FirstLessonsJourneyTest {
     @MethodSource("lessons")
     void lessonIsPlayedToItsEnd(String id, boolean acts) {
         Path file = LESSONS.find(id).orElseThrow();
-        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false);
+        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
         try (OpenWindow open = OpenWindow.with(start, LESSONS)) {
             Phase phase = new LessonStudent(open, acts).playToItsEnd();
             assertThat(phase)

@@ -30,7 +30,7 @@ final class GlossaryJourneyTest {
     @ValueSource(strings = {"en", "de"})
     void termInATextOpensItsEntry(String language) {
         Path file = LESSONS.find("kill-the-leader").orElseThrow();
-        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false);
+        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
         try (OpenWindow open = OpenWindow.with(start, LESSONS.in(language))) {
             GlossaryPanel glossary = open.window().layout().view().glossary();
             Node strip = Fx.on(() -> part(open, "#lesson-strip"));

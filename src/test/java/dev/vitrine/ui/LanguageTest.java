@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
@@ -15,7 +16,10 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.text.Text;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,6 +48,23 @@ final class LanguageTest {
         assertThat(german).contains("Netzwerkfehler …", "Was geschah");
         assertThat(difference(german, germanFromTheStart)).isEmpty();
         assertThat(difference(again, english)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, de, Dieser Kasten", "de, en, This box"})
+    void languageOfTheCommandLineHoldsForOneRun(String chosen, String typed, String sentence) {
+        LessonLibrary lessons = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        Path file = lessons.find("first-record").orElseThrow();
+        WindowPreferences preferences = WindowPreferences.none();
+        preferences.language(chosen);
+        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, typed);
+        try (OpenWindow open = OpenWindow.with(start, preferences, lessons)) {
+            var narration = open.window().lesson().narrationProperty();
+            Await.until("the first sentence", () -> narration.get().contains("roker"));
+
+            assertThat(Fx.on(narration::get)).startsWith(sentence);
+            assertThat(preferences.language()).contains(chosen);
+        }
     }
 
     private static VitrineWindow open() {

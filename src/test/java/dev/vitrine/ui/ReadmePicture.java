@@ -16,7 +16,7 @@ import java.util.Optional;
 /// `mvn -q -Pbench -Dbench=dev.vitrine.ui.ReadmePicture`. Look at it before you commit it.
 final class ReadmePicture {
     private static final StartOptions FIRST_START =
-            new StartOptions(3, 0, null, null, 1, null, null, true);
+            new StartOptions(3, 0, null, null, 1, null, null, true, null);
 
     private ReadmePicture() {}
 

@@ -21,7 +21,7 @@ import java.util.Optional;
 /// day.
 final class WelcomeJourneyTest {
     private static final StartOptions WELCOME =
-            new StartOptions(3, 0, null, null, 1, null, null, true);
+            new StartOptions(3, 0, null, null, 1, null, null, true, null);
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
 
