@@ -28,6 +28,7 @@ public enum StageText {
 
     HAS_READ("has read %s"),
     HAS_READ_OF("has read %s of %s"),
+    PART_OF("%s of %s"),
     READ_TWICE("read twice"),
     DELETED("deleted"),
     HAS_NOTHING("has nothing to do"),

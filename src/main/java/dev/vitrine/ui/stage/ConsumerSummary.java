@@ -30,7 +30,8 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
 
     /// How much it has read, on lines of their own.
     List<CardPart> read(DrawingBuilder drawing, double width) {
-        return CardPart.Line.wrapped(drawing, hasRead(), TextStyle.BODY, Ink.MUTED, width);
+        return CardPart.Line.wrapped(
+                drawing, hasRead().getFirst(), TextStyle.BODY, Ink.MUTED, width);
     }
 
     /// Its partitions, or why it has none.
@@ -97,19 +98,22 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
                         .orElse(null);
     }
 
-    /// How many records it has read; a consumer that reads alone also says of how many.
-    String hasRead() {
+    /// How many records it has read, as a sentence and as numbers only. A consumer that reads alone
+    /// also says of how many.
+    List<String> hasRead() {
         PanelTexts texts = content.options().texts();
         Consumed consumed = consumer.consumed();
         long read = consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
         boolean isAlone = group == null || group.members().size() <= 1;
         long stored = stored();
-        return isAlone && stored >= read
-                ? texts.say(
-                        StageText.HAS_READ_OF,
-                        NumberFormats.grouped(read),
-                        NumberFormats.grouped(stored))
-                : texts.say(StageText.HAS_READ, NumberFormats.grouped(read));
+        String number = NumberFormats.grouped(read);
+        if (isAlone && stored >= read) {
+            String all = NumberFormats.grouped(stored);
+            return List.of(
+                    texts.say(StageText.HAS_READ_OF, number, all),
+                    texts.say(StageText.PART_OF, number, all));
+        }
+        return List.of(texts.say(StageText.HAS_READ, number), number);
     }
 
     /// The records that its topics' leaders have stored so far.

@@ -18,17 +18,23 @@ import java.util.stream.Stream;
 ///
 /// @param client its client id; the card shows it with a capital
 /// @param isHere whether the client runs
-/// @param aside what stands beside the name; empty for nothing
+/// @param asides texts for the place beside the name, the longest first; the first that fits is
+///   shown
 /// @param parts below the name
 /// @param extras the records that it received, and controls: they come and go, and the card grows
 ///   downwards for them
 record LessonCard(
-        String client, boolean isHere, String aside, List<CardPart> parts, List<CardPart> extras) {
+        String client,
+        boolean isHere,
+        List<String> asides,
+        List<CardPart> parts,
+        List<CardPart> extras) {
     private static final double RADIUS = 11;
     private static final double PADDING = 12;
     private static final double TOP = 9;
     private static final double NAME = 20;
     private static final double BOTTOM = 9;
+    private static final double ASIDE_GAP = 8;
 
     /// The width for the parts of a card.
     static double inner(double width) {
@@ -70,9 +76,7 @@ record LessonCard(
         double x = box.x() + PADDING;
         double width = inner(box.width());
         double y = box.y() + TOP;
-        double asideWidth = aside.isEmpty() ? 0 : drawing.width(aside, TextStyle.BODY) + 8;
-        boolean hasAside =
-                asideWidth > 0 && drawing.width(name(), TextStyle.TITLE) + asideWidth <= width;
+        double room = width - drawing.width(name(), TextStyle.TITLE) - ASIDE_GAP;
         drawing.label(
                 x,
                 y + NAME / 2,
@@ -80,8 +84,12 @@ record LessonCard(
                 TextStyle.TITLE,
                 isHere ? Ink.TEXT : Ink.MUTED,
                 ground);
-        if (hasAside) {
-            drawing.labelRight(x + width, y + NAME / 2, aside, TextStyle.BODY, Ink.MUTED, ground);
+        for (String aside : asides) {
+            if (drawing.width(aside, TextStyle.BODY) <= room) {
+                drawing.labelRight(
+                        x + width, y + NAME / 2, aside, TextStyle.BODY, Ink.MUTED, ground);
+                break;
+            }
         }
         y += NAME;
         for (CardPart part : all()) {
@@ -98,7 +106,7 @@ record LessonCard(
     private String tip(StageOptions options) {
         List<String> lines = new ArrayList<>();
         lines.add(options.texts().say(StageText.CLIENT_ID, client));
-        lines.add(aside);
+        asides.stream().findFirst().ifPresent(lines::add);
         all().forEach(part -> lines.add(part.text()));
         lines.removeIf(String::isEmpty);
         return String.join("\n", lines);

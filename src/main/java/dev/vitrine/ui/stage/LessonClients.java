@@ -141,12 +141,11 @@ final class LessonClients {
         return units;
     }
 
-    private String closed(ClientView client) {
-        if (client.isHere()) {
-            return "";
-        }
-        return options.texts()
-                .say(client.exception().isEmpty() ? StageText.CLOSED : StageText.STOPPED_BY_ERROR);
+    /// The word for a client that has ended; none while it runs.
+    private List<String> closed(ClientView client) {
+        StageText word =
+                client.exception().isEmpty() ? StageText.CLOSED : StageText.STOPPED_BY_ERROR;
+        return client.isHere() ? List.of() : List.of(options.texts().say(word));
     }
 
     private List<Unit> toStart(boolean produces) {
@@ -249,8 +248,9 @@ final class LessonClients {
             extras.addAll(summary.received(records(client, lines)));
         }
         extras.addAll(buttons(client.name()));
-        String aside = client.isHere() && form != Form.FULL ? summary.hasRead() : closed(client);
-        return new LessonCard(client.name(), client.isHere(), aside, parts, extras);
+        List<String> asides =
+                client.isHere() && form != Form.FULL ? summary.hasRead() : closed(client);
+        return new LessonCard(client.name(), client.isHere(), asides, parts, extras);
     }
 
     private List<ReceivedRecord> records(ClientView client, int lines) {

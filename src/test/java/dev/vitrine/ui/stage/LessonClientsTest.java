@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.file.PanelTexts;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
@@ -16,8 +20,10 @@ import dev.vitrine.workload.ConsumerPlan;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -71,6 +77,28 @@ class LessonClientsTest {
         assertThat(texts(draw("lesson-waiting"), "client-kitchen"))
                 .contains("has read 10 of 15")
                 .endsWith("1 pizza", "read twice");
+    }
+
+    /// On a low stage the number stands beside the name, where a long text has no room.
+    @ParameterizedTest
+    @CsvSource({"en, of", "de, von"})
+    void consumerWithALongNameSaysHowMuchItHasRead(String language, String of) throws IOException {
+        Snapshot end;
+        try (Recording run =
+                RecordingFile.open(Path.of("src/test/resources/lessons/no-records.vitrine"))) {
+            end = run.at(run.size());
+        }
+        StageLayout stage = Fx.on(StageLayout::new);
+        PanelTexts texts = new LessonLibrary(Path.of("scenarios"), language).phrases();
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of(), texts));
+        Exhibit exhibit = new Exhibit(() -> stage, "", "", end, end.atMs(), null, WIDTH, HEIGHT);
+
+        for (double height = 350; height <= HEIGHT; height += 20) {
+            Drawing drawing = Stages.draw(stage, exhibit, WIDTH, height, null);
+            assertThat(texts(drawing, "client-accounting"))
+                    .as("at a height of %s", height)
+                    .anyMatch(text -> text.contains("10 " + of + " 10"));
+        }
     }
 
     @Test
