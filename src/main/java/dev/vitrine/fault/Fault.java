@@ -231,7 +231,7 @@ public sealed interface Fault {
 
         @Override
         public boolean ends(OfMachine earlier) {
-            return earlier instanceof SlowDisk || earlier instanceof FullDisk;
+            return earlier instanceof SlowDisk || OfMachine.super.ends(earlier);
         }
 
         @Override

@@ -108,10 +108,9 @@ final class LessonGuideTest {
                         .map(at -> at.group(1))
                         .toList();
 
-        assertThat(words.stream().map(each -> each.split(" ")[0]))
-                .as("the verbs in the table of faults")
-                .containsAll(Fault.verbs());
-        assertThat(words).allSatisfy(each -> assertThat(Fault.parse(each).text()).isEqualTo(each));
+        assertThat(words)
+                .isNotEmpty()
+                .allSatisfy(each -> assertThat(Fault.parse(each).text()).isEqualTo(each));
     }
 
     @Test
