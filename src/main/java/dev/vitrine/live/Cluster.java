@@ -133,7 +133,7 @@ public final class Cluster implements AutoCloseable {
     private ManagedNode member(int nodeId, Role role) {
         int port = config.portOf(nodeId);
         String rack = nodeId <= config.racks().size() ? config.racks().get(nodeId - 1) : "";
-        Ports ports = new Ports(role, port);
+        Ports ports = new Ports(role, port, PortReservation::socket);
         return new ManagedNode(
                 nodeId,
                 role,

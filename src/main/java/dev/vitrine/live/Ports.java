@@ -2,22 +2,25 @@ package dev.vitrine.live;
 
 import dev.vitrine.env.Listener;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
-/// The ports of one node, the same on all loopback addresses. While the node is down, a socket that
-/// does not listen reserves each port.
+/// The ports of one node, the same on all loopback addresses. While the node is down, each port has
+/// a [PortReservation].
 final class Ports {
     /// How often and at which interval a port in use is tried again: a node that has just ended may
     /// still hold it.
@@ -35,8 +38,12 @@ final class Ports {
     /// Nobody listens there.
     private volatile Port wrong = new Port(true, 0);
 
+    private final Supplier<Socket> sockets;
+
     /// @param brokerPort 0 when the system chooses the port
-    Ports(Role role, int brokerPort) {
+    /// @param sockets makes the sockets that reserve ports
+    Ports(Role role, int brokerPort, Supplier<Socket> sockets) {
+        this.sockets = sockets;
         this.broker = new Port(role.isBroker(), brokerPort);
         this.controller = new Port(role.isController(), 0);
     }
@@ -47,7 +54,7 @@ final class Ports {
         volatile int number;
 
         /// Reserves the port while the node is down.
-        final List<SocketChannel> placeholders = new ArrayList<>();
+        @Nullable PortReservation reservation;
 
         boolean wasOurs;
 
@@ -107,14 +114,13 @@ final class Ports {
         return next.number == 0 ? port : next.number;
     }
 
-    private static Port unused(int number) {
+    private Port unused(int number) {
         for (int attempt = 1; ; attempt++) {
             Port port = new Port(true, 0);
             try {
                 reserve(port, number, false);
                 return port;
             } catch (IOException | IllegalArgumentException e) {
-                free(port);
                 if (number != 0 || attempt >= BIND_ATTEMPTS_MAX) {
                     throw new ClusterException(
                             "cannot advertise port " + number + ": " + e.getMessage(), e);
@@ -193,7 +199,7 @@ final class Ports {
                 : "cannot listen on port " + port + ": " + message;
     }
 
-    private static void hold(Port port) {
+    private void hold(Port port) {
         if (!port.wanted || port.number == 0) {
             return;
         }
@@ -202,30 +208,20 @@ final class Ports {
             reserve(port, port.number, true);
         } catch (IOException e) {
             // Then the port is not reserved. A restart that finds it in use reports that.
-            free(port);
         }
     }
 
-    /// Reserves a port with sockets that do not listen.
-    ///
-    /// @param number 0 for any
-    /// @param afterUse whether connections of the node's last run may still use the port. Then
-    ///   another program could listen there, too
-    private static void reserve(Port port, int number, boolean afterUse) throws IOException {
-        int same = number;
-        for (InetAddress address : LOOPBACKS) {
-            SocketChannel channel = SocketChannel.open();
-            port.placeholders.add(channel);
-            channel.setOption(StandardSocketOptions.SO_REUSEADDR, afterUse);
-            channel.bind(new InetSocketAddress(address, same));
-            same = channel.socket().getLocalPort();
-        }
-        port.number = same;
+    private void reserve(Port port, int number, boolean afterUse) throws IOException {
+        PortReservation reservation = new PortReservation(number, afterUse, sockets);
+        port.reservation = reservation;
+        port.number = reservation.port();
     }
 
     private static void free(Port port) {
-        closeAll(port.placeholders);
-        port.placeholders.clear();
+        if (port.reservation != null) {
+            port.reservation.close();
+            port.reservation = null;
+        }
     }
 
     private static void closeAll(List<? extends NetworkChannel> channels) {
