@@ -1,5 +1,7 @@
 package dev.vitrine;
 
+import dev.vitrine.live.OperatingSystem;
+
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -7,7 +9,6 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /// Checks whether a window can open on this machine. This must happen before JavaFX starts: its
@@ -35,8 +36,7 @@ final class Display {
 
     /// Why no window can open, as a clause without a full stop; empty if one can open.
     static Optional<String> missing() {
-        boolean linux =
-                System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux");
+        boolean linux = OperatingSystem.current() == OperatingSystem.LINUX;
         boolean headless = "Headless".equals(System.getProperty("glass.platform"));
         if (!linux || headless) {
             return Optional.empty();

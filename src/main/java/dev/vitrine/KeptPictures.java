@@ -2,6 +2,7 @@ package dev.vitrine;
 
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.RetriedFiles;
 import dev.vitrine.ui.Screenshot;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.draw.PictureDifference;
@@ -60,8 +61,8 @@ final class KeptPictures {
         compared++;
         withoutStage += taken.varying() == null ? 0 : 1;
         try {
-            Files.deleteIfExists(actualFile);
-            Files.deleteIfExists(differenceFile);
+            RetriedFiles.delete(actualFile);
+            RetriedFiles.delete(differenceFile);
             String wrong =
                     open.remove(file) ? difference(file, taken, differenceFile) : "is missing";
             if (!wrong.isEmpty()) {

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -18,6 +19,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+
+import dev.vitrine.live.RetriedFiles;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -130,6 +133,22 @@ final class ArchitectureTest {
                         "java.util.stream.Collectors",
                         of("toUnmodifiableSet", "toUnmodifiableMap"),
                         drawn));
+    }
+
+    @Test
+    void filesAreMovedAndDeletedInOnePlace() {
+        check(
+                noClasses()
+                        .that()
+                        .doNotBelongToAnyOf(RetriedFiles.class)
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(nameMatching("java\\.(nio\\.file\\.Files|io\\.File)")))
+                                        .and(
+                                                target(
+                                                        nameMatching(
+                                                                "move|renameTo|delete(IfExists)?"))))
+                        .because("on Windows that fails while a virus scanner has the file open"));
     }
 
     @Test

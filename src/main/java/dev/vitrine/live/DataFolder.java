@@ -66,6 +66,9 @@ final class DataFolder implements AutoCloseable {
             }
             // Only now, because a user may open the folder that a killed process left.
             TemporaryFolders.deleteAbandoned();
+            if (OperatingSystem.current() == OperatingSystem.WINDOWS) {
+                TemporaryFolders.collectLibraries();
+            }
             folder.readCluster(config);
             return folder;
         } catch (StorageException e) {
@@ -377,7 +380,9 @@ final class DataFolder implements AutoCloseable {
         lock.close();
         if (temporary) {
             try {
-                RecursiveDelete.of(root);
+                TemporaryFolders.delete(root);
+            } catch (NoSuchFileException e) {
+                // Another cluster has deleted it since the lock ended.
             } catch (IOException e) {
                 LOG.warn("Cannot delete {}: {}", root, FileErrors.reason(e));
             }

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +78,7 @@ final class FileStorage implements Storage {
                 Files.createDirectories(parentOf(at));
             }
             FileChannel channel =
-                    FileChannel.open(
+                    RetriedFiles.open(
                             at,
                             StandardOpenOption.READ,
                             StandardOpenOption.WRITE,
@@ -126,7 +125,7 @@ final class FileStorage implements Storage {
     public Optional<ByteBuffer> readWhole(String path) {
         Path at = resolve(path);
         try {
-            return Optional.of(ByteBuffer.wrap(Files.readAllBytes(at)));
+            return Optional.of(ByteBuffer.wrap(RetriedFiles.read(at)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -143,7 +142,7 @@ final class FileStorage implements Storage {
         try {
             Files.createDirectories(parentOf(at));
             try (FileChannel channel =
-                    FileChannel.open(
+                    RetriedFiles.open(
                             unfinished,
                             StandardOpenOption.WRITE,
                             StandardOpenOption.CREATE,
@@ -153,11 +152,7 @@ final class FileStorage implements Storage {
                     channel.force(true);
                 }
             }
-            Files.move(
-                    unfinished,
-                    at,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            RetriedFiles.move(unfinished, at);
             flushFolder(parentOf(at));
         } catch (IOException e) {
             throw FileErrors.rejected("write to", at, e);
@@ -176,11 +171,7 @@ final class FileStorage implements Storage {
         Path target = resolve(to);
         try {
             Files.createDirectories(parentOf(target));
-            Files.move(
-                    source,
-                    target,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            RetriedFiles.move(source, target);
             flushFolder(parentOf(target));
             if (!parentOf(source).equals(parentOf(target))) {
                 flushFolder(parentOf(source));
@@ -204,7 +195,7 @@ final class FileStorage implements Storage {
     public void delete(String path) {
         Path at = resolve(path);
         try {
-            RecursiveDelete.of(at);
+            RetriedFiles.deleteAll(at);
         } catch (IOException e) {
             throw FileErrors.rejected("delete", at, e);
         }
@@ -261,7 +252,7 @@ final class FileStorage implements Storage {
     boolean corrupt(String path) {
         Path at = resolve(path);
         try (FileChannel channel =
-                FileChannel.open(at, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                RetriedFiles.open(at, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             long last = channel.size() - 1;
             if (last < 0) {
                 return false;
@@ -296,7 +287,7 @@ final class FileStorage implements Storage {
     }
 
     private static void cut(Path at, long size) {
-        try (FileChannel channel = FileChannel.open(at, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = RetriedFiles.open(at, StandardOpenOption.WRITE)) {
             channel.truncate(size);
         } catch (NoSuchFileException e) {
             // The file was deleted meanwhile.

@@ -1,5 +1,6 @@
 package dev.vitrine.live;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,6 +12,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.List;
 import java.util.Optional;
 
 /// The folders of clusters whose data is not kept. A cluster deletes its folder when it closes. If
@@ -22,6 +24,9 @@ final class TemporaryFolders {
 
     /// The file that marks a temporary folder, from the moment at which the folder is locked.
     private static final String MARK = ".temporary";
+
+    /// The lock of the folder of [#collectLibraries]. It ends with the process.
+    private static @Nullable FolderLock libraries;
 
     private TemporaryFolders() {}
 
@@ -37,7 +42,37 @@ final class TemporaryFolders {
 
     /// Removes the mark: a user has opened the folder by its name.
     static void keep(Path locked) throws IOException {
-        Files.deleteIfExists(locked.resolve(MARK));
+        RetriedFiles.delete(locked.resolve(MARK));
+    }
+
+    /// Deletes a folder that is not locked. Its mark goes last, so that the next cluster deletes
+    /// what another program has open now.
+    static void delete(Path folder) throws IOException {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(folder)) {
+            for (Path child : children) {
+                if (!child.endsWith(MARK)) {
+                    RetriedFiles.deleteTemporary(child);
+                }
+            }
+        } catch (DirectoryIteratorException e) {
+            throw new IOException(e);
+        }
+        RetriedFiles.deleteTemporary(folder);
+    }
+
+    /// Makes zstd and snappy unpack their native libraries into a temporary folder of this process.
+    /// Windows cannot delete a loaded library, so each run would leave them behind. lz4 deletes its
+    /// old ones by itself.
+    static synchronized void collectLibraries() throws IOException {
+        if (libraries != null) {
+            return;
+        }
+        Path folder = create();
+        libraries = FolderLock.tryLock(folder).orElse(null);
+        mark(folder);
+        for (String property : List.of("ZstdTempFolder", "org.xerial.snappy.tempdir")) {
+            System.getProperties().putIfAbsent(property, folder.toString());
+        }
     }
 
     /// Deletes the folders of this user's killed processes.
@@ -52,7 +87,7 @@ final class TemporaryFolders {
                     deleteIfAbandoned(each, user);
                 }
             } finally {
-                Files.deleteIfExists(own);
+                RetriedFiles.delete(own);
             }
         } catch (IOException | DirectoryIteratorException e) {
             LOG.debug("Looking for abandoned folders", e);
@@ -70,7 +105,7 @@ final class TemporaryFolders {
             if (lock.isPresent()) {
                 // First, because Windows cannot delete a folder with an open file.
                 lock.get().close();
-                RecursiveDelete.of(folder);
+                delete(folder);
             }
         } catch (NoSuchFileException e) {
             // Another process has deleted it.

@@ -14,6 +14,7 @@
 /// 4. [dev.vitrine.live.DilatableClock] is the cluster's time, `NodeClock` that of one node, and
 ///    `OutsideClock` that of other programs.
 /// 5. `DataFolder` is the cluster's folder on disk, `FileStorage` the disk of one node.
+///    [dev.vitrine.live.RetriedFiles] moves and deletes files that other programs may have open.
 /// 6. [dev.vitrine.live.EventHub] passes events to each [dev.vitrine.live.Subscription]. `FrameTap`
 ///    and `LogTap` copy bytes for recordings, and `LogReader` reads records from a node's log.
 package dev.vitrine.live;

@@ -4,6 +4,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.live.CapturedBytes;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.RetriedFiles;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -14,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -243,7 +243,7 @@ public final class Recorder implements AutoCloseable {
             thread.join();
             channel.close();
             if (writer.events() == 0) {
-                Files.deleteIfExists(file);
+                RetriedFiles.delete(file);
             }
         } catch (IOException e) {
             fail(e);

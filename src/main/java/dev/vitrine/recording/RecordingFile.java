@@ -1,6 +1,7 @@
 package dev.vitrine.recording;
 
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.RetriedFiles;
 
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
@@ -9,11 +10,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.zip.ZipException;
@@ -128,7 +127,7 @@ public final class RecordingFile {
                         new BufferedOutputStream(Files.newOutputStream(unfinished))) {
                     content.writeTo(out);
                 }
-                replace(unfinished, file);
+                RetriedFiles.move(unfinished, file);
             } catch (IOException e) {
                 throw notWritten(file, e);
             } catch (UncheckedIOException e) {
@@ -144,18 +143,9 @@ public final class RecordingFile {
                 "cannot write to " + file + ": " + FileErrors.whyNotWritten(e), e);
     }
 
-    private static void replace(Path from, Path to) throws IOException {
-        try {
-            Files.move(
-                    from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (AtomicMoveNotSupportedException e) {
-            Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
-        }
-    }
-
     private static void deleteQuietly(Path file) {
         try {
-            Files.deleteIfExists(file);
+            RetriedFiles.delete(file);
         } catch (IOException e) {
             // The file only exists after another error, which is reported.
         }

@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.live.RetriedFiles;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,7 +14,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -102,7 +103,7 @@ final class PreferencesFile {
         }
         Path aside =
                 file.resolveSibling(file.getFileName() + ".damaged-" + System.currentTimeMillis());
-        Files.move(file, aside);
+        RetriedFiles.move(file, aside);
         LOG.warn(
                 "The window's settings in {} are damaged: {}. Vitrine uses the defaults. The old"
                         + " file is now {}",
@@ -216,10 +217,6 @@ final class PreferencesFile {
             }
             out.force(true);
         }
-        Files.move(
-                unfinished,
-                to,
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        RetriedFiles.move(unfinished, to);
     }
 }

@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.stage.ZoomLevel;
@@ -92,12 +93,12 @@ final class WindowPreferences {
 
     private static Path folder() {
         Path home = Path.of(System.getProperty("user.home", "."));
-        String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
+        OperatingSystem system = OperatingSystem.current();
         Map<String, String> environment = System.getenv();
-        if (system.contains("win") && environment.containsKey("APPDATA")) {
+        if (system == OperatingSystem.WINDOWS && environment.containsKey("APPDATA")) {
             return Path.of(environment.get("APPDATA"), "vitrine");
         }
-        if (system.contains("mac")) {
+        if (system == OperatingSystem.MAC) {
             return home.resolve("Library/Application Support/vitrine");
         }
         String configured = environment.getOrDefault("XDG_CONFIG_HOME", "");

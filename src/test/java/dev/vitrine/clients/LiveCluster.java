@@ -9,6 +9,7 @@ import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Role;
 import dev.vitrine.live.Subscription;
+import dev.vitrine.live.WindowsFiles;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.workload.Workload;
@@ -38,7 +39,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /// A cluster on loopback sockets with Kafka's own clients, and verbs to wait for what happens in
-/// it.
+/// it. A data folder behaves as on Windows.
 public final class LiveCluster implements AutoCloseable {
     /// Far beyond what anything here takes, for machines that are busy with other things.
     public static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -108,12 +109,12 @@ public final class LiveCluster implements AutoCloseable {
     }
 
     public static LiveCluster of(int brokers, Path data) {
-        return new LiveCluster(ClusterConfig.ofBrokers(brokers).withDataDir(data));
+        return new LiveCluster(ClusterConfig.ofBrokers(brokers).withDataDir(WindowsFiles.of(data)));
     }
 
     static LiveCluster of(int brokers, Path data, Map<String, String> settings) {
         return new LiveCluster(
-                ClusterConfig.ofBrokers(brokers).withDataDir(data),
+                ClusterConfig.ofBrokers(brokers).withDataDir(WindowsFiles.of(data)),
                 settings,
                 System::currentTimeMillis,
                 new EventHub());

@@ -320,7 +320,7 @@ class ClusterTest extends WithToys {
         start(config, Toy::new);
         assertThat(cluster.bootstrap()).isEqualTo("127.0.0.1:" + base + ",127.0.0.1:" + (base + 1));
         cluster.close();
-        RecursiveDelete.of(data);
+        RetriedFiles.deleteAll(data);
     }
 
     @Test

@@ -130,8 +130,8 @@ class DataFolderTest extends WithToys {
     @Test
     void aBrokerWhoseFolderIsMissingDoesNotStartEmpty() throws IOException {
         String id = storedThree();
-        RecursiveDelete.of(data.resolve("node-2"));
-        RecursiveDelete.of(data.resolve("node-3"));
+        RetriedFiles.deleteAll(data.resolve("node-2"));
+        RetriedFiles.deleteAll(data.resolve("node-3"));
         isRefusedAndStaysAsItIs(
                 "part of the data in "
                         + data

@@ -23,7 +23,7 @@ class FileStorageTest {
 
     @BeforeEach
     void open() {
-        storage = new FileStorage(root, true, new LogTap());
+        storage = new FileStorage(WindowsFiles.of(root), true, new LogTap());
     }
 
     private static ByteBuffer bytes(String text) {
@@ -78,12 +78,13 @@ class FileStorageTest {
         file.append(bytes("abc"));
         file.close();
         Storage.File again = storage.open("orders-0/0.log");
-        storage.rename("orders-0", "orders-0-deleted");
+        storage.rename("orders-0/0.log", "orders-0/1.log");
         again.append(bytes("def"));
         again.close();
-        assertThat(content("orders-0-deleted/0.log")).isEqualTo("0123abcdef");
+        storage.rename("orders-0", "orders-0-deleted");
+        assertThat(content("orders-0-deleted/1.log")).isEqualTo("0123abcdef");
         storage.losePower();
-        assertThat(content("orders-0-deleted/0.log")).isEqualTo("0123");
+        assertThat(content("orders-0-deleted/1.log")).isEqualTo("0123");
         assertThat(content("orders-0/0.log")).isEqualTo("(none)");
     }
 
@@ -98,6 +99,23 @@ class FileStorageTest {
         storage.delete("a");
         storage.delete("none");
         assertThat(storage.list("")).containsExactly("b");
+    }
+
+    @Test
+    void aFileThatAnotherProgramHasOpenIsWaitedFor() throws Exception {
+        Path folder = WindowsFiles.of(root);
+        storage = new FileStorage(folder, true, new LogTap());
+        Path checkpoint = folder.resolve("a/checkpoint");
+        storage.replace("a/checkpoint", bytes("1"));
+        WindowsFiles.lock(checkpoint, 3);
+        storage.replace("a/checkpoint", bytes("2"));
+        WindowsFiles.lock(checkpoint, 3);
+        assertThat(content("a/checkpoint")).isEqualTo("2");
+        WindowsFiles.lock(checkpoint, 3);
+        storage.open("a/checkpoint").close();
+        WindowsFiles.lock(checkpoint, 3);
+        storage.delete("a");
+        assertThat(storage.list("")).isEmpty();
     }
 
     @ParameterizedTest
