@@ -5,6 +5,7 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
 import dev.vitrine.fault.Route;
+import dev.vitrine.replica.PartitionFolders;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -153,8 +154,9 @@ final class Injector {
     }
 
     private CompletableFuture<Void> corrupt(Fault.Corrupt fault) {
-        String folder = fault.topic() + "-" + fault.partition();
+        String partition = fault.topic() + "-" + fault.partition();
         FileStorage storage = member(fault.node()).storage;
+        String folder = new PartitionFolders(storage).pathOf(partition);
         // The names of segments are their first offsets: the last one is the newest.
         String newest =
                 storage.list(folder).stream()
@@ -162,10 +164,14 @@ final class Injector {
                         .reduce((_, later) -> later)
                         .orElseThrow(() ->
                                 new ClusterException(
-                                        "node " + fault.node() + " has no log of " + folder));
+                                        "node " + fault.node() + " has no log of " + partition));
         if (!storage.corrupt(folder + "/" + newest)) {
             throw new ClusterException(
-                    "the newest segment of " + folder + " on node " + fault.node() + " is empty");
+                    "the newest segment of "
+                            + partition
+                            + " on node "
+                            + fault.node()
+                            + " is empty");
         }
         return inEffect(List.of(), fault);
     }

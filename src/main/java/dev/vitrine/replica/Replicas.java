@@ -1,7 +1,5 @@
 package dev.vitrine.replica;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Environment;
@@ -13,19 +11,15 @@ import dev.vitrine.log.PartitionLog;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The partitions of one broker.
 public final class Replicas {
@@ -36,13 +30,6 @@ public final class Replicas {
     /// How often waiting produce requests are checked for timeouts.
     static final long EXPIRY_INTERVAL_MS = 50;
 
-    private static final String METADATA = "/partition.metadata";
-    private static final Pattern TOPIC_ID =
-            Pattern.compile("version:\\s*0\\s+topic_id:\\s*([\\w-]{22})\\s*");
-
-    /// The suffix of a folder that is kept although its partition is unknown.
-    private static final String STRAY_SUFFIX = "-stray";
-
     private final int nodeId;
     private final Environment env;
     private final Consumer<Event> events;
@@ -50,6 +37,7 @@ public final class Replicas {
     private final ReplicaConfig config;
     private final IsrPort isrPort;
     private final TreeMap<String, TreeMap<Integer, Partition>> byTopic = new TreeMap<>();
+    private final PartitionFolders folders;
     private final Checkpoints checkpoints;
     private final LogMaintenance maintenance;
 
@@ -104,6 +92,7 @@ public final class Replicas {
                                         BrokerSettings
                                                 .LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS));
         this.nextStartsMs = env.clock().nowMs() + startsIntervalMs;
+        this.folders = new PartitionFolders(env.storage());
         this.checkpoints = new Checkpoints(env.storage());
         this.maintenance = new LogMaintenance(nodeId, env, byTopic(), settings, events);
     }
@@ -151,26 +140,16 @@ public final class Replicas {
     }
 
     private Partition open(Assignment assignment) {
-        String directory = assignment.name();
-        String identity = "version: 0\ntopic_id: " + assignment.topicId();
-        Optional<ByteBuffer> stored = env.storage().readWhole(directory + METADATA);
-        Optional<String> storedId = storedTopicId(directory);
-        if (!storedId.equals(Optional.of(assignment.topicId().toString()))) {
-            // The folder contains the log of another topic with this name, or the rest of one. A
-            // `partition.metadata` file that exists but cannot be read is damaged, which does not
-            // mean that the log beside it is wrong.
-            if (stored.isEmpty() || storedId.isPresent()) {
-                env.storage().delete(directory);
-                checkpoints.forget(directory);
-            }
-            env.storage().replace(directory + METADATA, ByteBuffer.wrap(identity.getBytes(UTF_8)));
+        String name = assignment.name();
+        if (folders.prepare(assignment)) {
+            checkpoints.forget(name);
         }
         PartitionLog log =
                 PartitionLog.open(
                         env.storage(),
-                        directory,
+                        folders.pathOf(name),
                         logConfig.apply(assignment.topic()),
-                        checkpoints.known(directory),
+                        checkpoints.known(name),
                         env.clock(),
                         env.random());
         log.recovery()
@@ -181,12 +160,12 @@ public final class Replicas {
                         nodeId,
                         assignment,
                         log,
-                        checkpoints.highWatermark(directory),
+                        checkpoints.highWatermark(name),
                         config,
                         env,
                         events,
                         isrPort);
-        byTopic.computeIfAbsent(assignment.topic(), name -> new TreeMap<>())
+        byTopic.computeIfAbsent(assignment.topic(), _ -> new TreeMap<>())
                 .put(assignment.partition(), partition);
         return partition;
     }
@@ -211,7 +190,8 @@ public final class Replicas {
         }
         partition.retire();
         partition.log().delete();
-        checkpoints.forget(topic + "-" + index);
+        folders.forget(partition.assignment().name());
+        checkpoints.forget(partition.assignment().name());
         events.accept(new Event.ReplicaDeleted(nodeId, env.clock().nowMs(), topic, index));
     }
 
@@ -222,35 +202,7 @@ public final class Replicas {
     /// @param rename whether to rename the folders instead, because the metadata that does not
     ///   contain them may itself be damaged
     public void removeStrays(StrayCheck isAssigned, boolean rename) {
-        for (String name : env.storage().list("")) {
-            if (!name.endsWith("/") || name.endsWith(STRAY_SUFFIX + "/")) {
-                continue;
-            }
-            String directory = name.substring(0, name.length() - 1);
-            int dash = directory.lastIndexOf('-');
-            Optional<String> topicId = storedTopicId(directory);
-            if (dash < 0
-                    || topicId.isEmpty()
-                    || isAssigned.test(topicId.get(), directory.substring(dash + 1))) {
-                continue;
-            }
-            String renamed = directory + "." + topicId.get() + STRAY_SUFFIX;
-            if (!rename) {
-                env.storage().delete(directory);
-            } else if (env.storage().list(renamed).isEmpty()) {
-                env.storage().rename(directory, renamed);
-            }
-        }
-    }
-
-    /// The topic id in a folder's `partition.metadata`; empty when there is none or it cannot be
-    /// read.
-    private Optional<String> storedTopicId(String directory) {
-        return env.storage()
-                .readWhole(directory + METADATA)
-                .map(bytes -> TOPIC_ID.matcher(UTF_8.decode(bytes)))
-                .filter(Matcher::matches)
-                .map(matcher -> matcher.group(1));
+        folders.removeStrays(isAssigned, rename);
     }
 
     /// Whether the partition of a folder is still assigned to this broker.

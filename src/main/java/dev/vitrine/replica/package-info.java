@@ -3,7 +3,7 @@
 ///
 /// Reading order:
 ///
-/// 1. [Replicas]: all partitions of a broker.
+/// 1. [Replicas]: all partitions of a broker, with their [PartitionFolders].
 /// 2. [Partition]: what the controller has decided about one ([Assignment]), and what others ask of
 ///    it.
 /// 3. [LeaderState] with [Followers], and [FollowerState]: the two roles.

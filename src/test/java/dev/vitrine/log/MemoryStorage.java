@@ -59,7 +59,7 @@ public final class MemoryStorage implements Storage {
     @Override
     public List<String> list(String directory) {
         TreeSet<String> names = new TreeSet<>();
-        String prefix = directory + "/";
+        String prefix = directory.isEmpty() ? "" : directory + "/";
         for (String path : files.keySet()) {
             if (path.startsWith(prefix)) {
                 String rest = path.substring(prefix.length());
