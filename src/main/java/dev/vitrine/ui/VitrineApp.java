@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import dev.vitrine.lesson.file.LessonLibrary;
 
 import javafx.application.Application;
+import javafx.stage.Screen;
 import javafx.stage.Stage;
 
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ public final class VitrineApp extends Application {
                         WindowPreferences.ofUser(),
                         LessonLibrary.shipped(LessonLibrary.ofSystem()));
         window = opened;
+        ScreenFit.onOpening(stage, Screen.getPrimary().getVisualBounds());
         opened.open(stage);
     }
 

@@ -1,0 +1,39 @@
+package dev.vitrine.ui;
+
+import javafx.geometry.Rectangle2D;
+import javafx.scene.Scene;
+import javafx.stage.Stage;
+import javafx.stage.WindowEvent;
+
+/// Keeps a window that opens within its screen. JavaFX would put a window that is too large in the
+/// middle, with its title bar above the screen.
+final class ScreenFit {
+    /// Room for the border and the title bar. Their size is unknown until the window is open.
+    private static final double FRAME_WIDTH = 16;
+
+    private static final double FRAME_HEIGHT = 40;
+
+    private ScreenFit() {}
+
+    /// @param screen the part of the screen without task bar, dock and menu bar
+    static void onOpening(Stage window, Rectangle2D screen) {
+        window.addEventHandler(WindowEvent.WINDOW_SHOWING, _ -> fit(window, screen));
+    }
+
+    private static void fit(Stage window, Rectangle2D screen) {
+        window.setMinWidth(Math.min(window.getMinWidth(), screen.getWidth()));
+        window.setMinHeight(Math.min(window.getMinHeight(), screen.getHeight()));
+        Scene scene = window.getScene();
+        double wantedWidth = Math.max(window.getMinWidth(), scene.getWidth() + FRAME_WIDTH);
+        double wantedHeight = Math.max(window.getMinHeight(), scene.getHeight() + FRAME_HEIGHT);
+        if (wantedWidth <= screen.getWidth() && wantedHeight <= screen.getHeight()) {
+            return;
+        }
+        double width = Math.min(wantedWidth, screen.getWidth());
+        double height = Math.min(wantedHeight, screen.getHeight());
+        window.setWidth(width);
+        window.setHeight(height);
+        window.setX(screen.getMinX() + (screen.getWidth() - width) / 2);
+        window.setY(screen.getMinY() + (screen.getHeight() - height) / 2);
+    }
+}
