@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.panel.PanelIcon;
 
 import javafx.scene.control.CheckMenuItem;
@@ -104,7 +105,13 @@ final class ViewMenu {
                     actions::setLanguage);
             items.add(new SeparatorMenuItem());
         }
-        items.add(item(say("Save a picture…  (Ctrl+S)"), actions::exportPicture));
+        items.add(
+                item(
+                        say(
+                                OperatingSystem.isMac()
+                                        ? "Save a picture…  (Cmd+S)"
+                                        : "Save a picture…  (Ctrl+S)"),
+                        actions::exportPicture));
         items.add(item(say("Glossary"), actions::toggleGlossary));
         items.add(item(say("Keyboard shortcuts  (?)"), actions::showKeys));
         items.add(item(say("About Vitrine"), actions::showAbout));

@@ -127,7 +127,7 @@ final class BrokerFaultsJourneyTest {
     }
 
     private static void undo() {
-        open.robot.press(KeyCode.CONTROL).type(KeyCode.Z).release(KeyCode.CONTROL);
+        open.robot.press(KeyCode.SHORTCUT).type(KeyCode.Z).release(KeyCode.SHORTCUT);
     }
 
     /// The selected broker is so, and the inspector has buttons for that.

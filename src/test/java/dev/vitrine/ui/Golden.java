@@ -1,7 +1,9 @@
 package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.draw.PictureDifference;
 
@@ -33,6 +35,10 @@ public final class Golden {
     }
 
     public static void check(String name, BufferedImage got) throws IOException {
+        assumeTrue(
+                OperatingSystem.current() == OperatingSystem.LINUX,
+                "the golden pictures have the letters of FreeType, which JavaFX uses only on"
+                        + " Linux");
         Path golden = GOLDENS.resolve(name + ".png");
         if ("write".equals(System.getProperty("goldens"))) {
             Picture.write(got, golden);

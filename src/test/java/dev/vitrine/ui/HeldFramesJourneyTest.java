@@ -84,7 +84,7 @@ final class HeldFramesJourneyTest {
         Await.until("orders on the stage", () -> open.hasFact("replica-orders-2@3"));
         open.robot.clickOn("#addProducer");
         open.robot.clickOn("#add-producer-rate");
-        open.robot.push(KeyCode.CONTROL, KeyCode.A).write("0");
+        open.robot.push(KeyCode.SHORTCUT, KeyCode.A).write("0");
         open.submit("#add-producer");
         Await.until("the producer's card", () -> open.hasFact("client-checkout"));
     }

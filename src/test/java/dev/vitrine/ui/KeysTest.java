@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.panel.KeysSheet;
 
 import javafx.scene.Node;
@@ -24,6 +25,8 @@ class KeysTest {
     private static final double WIDTH = 1_280;
     private static final double HEIGHT = 720;
 
+    private static final String SHORTCUT = OperatingSystem.isMac() ? "Cmd " : "Ctrl ";
+
     /// What drawings and buttons understand by themselves, whoever has the focus.
     private static final Set<String> OF_DRAWINGS =
             Set.of("Tab", "←", "→", "Home", "End", "Enter", "Space");
@@ -41,6 +44,25 @@ class KeysTest {
                 .allMatch(
                         key -> works.contains(key) || OF_DRAWINGS.contains(key),
                         "a key that works");
+    }
+
+    @Test
+    void sheetNamesCmdOnAMac() {
+        // The classes of JavaFX must first see the real system.
+        Fx.on(KeysTest::keysOfTheSheet);
+        Set<String> listed =
+                Fx.on(() -> {
+                    String real = System.setProperty("os.name", "Mac OS X");
+                    try {
+                        return keysOfTheSheet();
+                    } finally {
+                        System.setProperty("os.name", real);
+                    }
+                });
+
+        assertThat(listed)
+                .contains("Cmd Z", "Cmd S", "Cmd +", "Cmd −")
+                .noneMatch(key -> key.contains("Ctrl"));
     }
 
     private static Set<String> keysOfTheSheet() {
@@ -76,7 +98,7 @@ class KeysTest {
         new Keys(scene, actions).install();
         Set<String> names = new TreeSet<>();
         for (KeyCode code : KeyCode.values()) {
-            for (String with : List.of("", "Ctrl ", "Shift ")) {
+            for (String with : List.of("", SHORTCUT, "Shift ")) {
                 done.clear();
                 KeyEvent.fireEvent(root, pressed(code, with));
                 if (!done.isEmpty()) {
@@ -103,7 +125,7 @@ class KeysTest {
                 with.equals("Shift "),
                 with.equals("Ctrl "),
                 false,
-                false);
+                with.equals("Cmd "));
     }
 
     private static KeyEvent typed(char c) {

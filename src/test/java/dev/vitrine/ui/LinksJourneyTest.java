@@ -56,7 +56,7 @@ final class LinksJourneyTest {
         assertThat(faults()).containsExactly(delay);
 
         open.robot.type(KeyCode.ESCAPE);
-        open.robot.push(KeyCode.CONTROL, KeyCode.Z);
+        open.robot.push(KeyCode.SHORTCUT, KeyCode.Z);
         Await.until("it holds again", () -> open.session().cluster().faults().contains(hold));
         Await.until(
                 "what is so again",

@@ -29,11 +29,11 @@ class UndoJourneyTest {
             Await.until("broker 2 is dead", () -> !open.window().shown().node(2).isUp());
 
             nothingIsDoneToThePast(open);
-            open.robot.press(KeyCode.CONTROL).type(KeyCode.Z).release(KeyCode.CONTROL);
+            open.robot.press(KeyCode.SHORTCUT).type(KeyCode.Z).release(KeyCode.SHORTCUT);
             Await.until("it runs again", () -> open.window().shown().node(2).isUp());
             assertThat(Fx.on(() -> configs(open).get("min.insync.replicas"))).isEqualTo("1");
 
-            open.robot.press(KeyCode.CONTROL).type(KeyCode.Z).release(KeyCode.CONTROL);
+            open.robot.press(KeyCode.SHORTCUT).type(KeyCode.Z).release(KeyCode.SHORTCUT);
             Await.until("it is 2", () -> "2".equals(configs(open).get("min.insync.replicas")));
         }
     }
@@ -45,7 +45,7 @@ class UndoJourneyTest {
             return true;
         });
         Await.until("the past", () -> open.window().travel().shown() != null);
-        open.robot.press(KeyCode.CONTROL).type(KeyCode.Z).release(KeyCode.CONTROL);
+        open.robot.press(KeyCode.SHORTCUT).type(KeyCode.Z).release(KeyCode.SHORTCUT);
         Await.until(
                 "it says so",
                 () -> open.window().notifications().shown().startsWith("This is the past"));

@@ -55,7 +55,7 @@ public interface DrawingSource {
         public enum Kind {
             DRAG,
             SCROLL,
-            /// The wheel with Ctrl, or two fingers; plus and minus on the keyboard.
+            /// The wheel with Ctrl or Cmd, or a pinch; plus and minus on the keyboard.
             ZOOM,
             /// The key Home: go to the start.
             HOME,

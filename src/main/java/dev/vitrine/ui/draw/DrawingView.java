@@ -16,6 +16,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
+import javafx.scene.input.ZoomEvent;
 import javafx.scene.layout.Region;
 import javafx.util.Duration;
 
@@ -43,6 +44,9 @@ public final class DrawingView extends Region {
     /// Pixels that a key scrolls, like one notch of the wheel.
     private static final double KEY_STEP = 40;
 
+    /// How much the distance of two fingers must grow for one step of the zoom.
+    private static final double PINCH_STEP = 1.25;
+
     private final FontMeasure measure = new FontMeasure();
     private final Tooltip tooltip = new Tooltip();
     private final ObjectProperty<@Nullable Subject> selection =
@@ -67,6 +71,9 @@ public final class DrawingView extends Region {
     private @Nullable Point2D grip;
     private boolean dragged;
 
+    /// The factor of a pinch since its last step.
+    private double pinched = 1;
+
     public DrawingView(DrawingSource source) {
         this(source, Ink.STAGE);
     }
@@ -88,6 +95,7 @@ public final class DrawingView extends Region {
         setOnMouseDragged(this::drag);
         setOnMouseClicked(this::click);
         setOnScroll(this::scroll);
+        setOnZoom(this::pinch);
         addEventHandler(KeyEvent.KEY_PRESSED, this::key);
     }
 
@@ -294,6 +302,17 @@ public final class DrawingView extends Region {
                 && drawing.height() > getHeight()) {
             scrollY -= event.getDeltaY();
             redraw();
+        }
+        event.consume();
+    }
+
+    /// A pinch has many tiny events. They add up to the same steps as the keys plus and minus.
+    private void pinch(ZoomEvent event) {
+        pinched *= event.getZoomFactor();
+        if (pinched >= PINCH_STEP || pinched <= 1 / PINCH_STEP) {
+            double dy = pinched > 1 ? KEY_STEP : -KEY_STEP;
+            pinched = 1;
+            move(Gesture.Kind.ZOOM, event.getX(), event.getY(), 0, dy);
         }
         event.consume();
     }

@@ -2,6 +2,7 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.text.Texts;
 
 import java.util.List;
@@ -16,7 +17,8 @@ public final class CommandLines {
 
     /// @param bootstrap `127.0.0.1:19092,…`
     /// @param topic the topic for the commands
-    public static List<Line> of(String bootstrap, String topic) {
+    public static List<Line> of(String bootstrap, String topic, OperatingSystem system) {
+        String ending = system == OperatingSystem.WINDOWS ? "bat" : "sh";
         return List.of(
                 new Line(
                         say("kcat: list brokers and topics"),
@@ -30,28 +32,29 @@ public final class CommandLines {
                         Texts.fill("kcat -b %s -G outside %s", bootstrap, topic)),
                 new Line(
                         say("Kafka: list topics"),
-                        Texts.fill("kafka-topics.sh --bootstrap-server %s --list", bootstrap)),
+                        Texts.fill(
+                                "kafka-topics.%s --bootstrap-server %s --list", ending, bootstrap)),
                 new Line(
                         say("Kafka: describe the topic"),
                         Texts.fill(
-                                "kafka-topics.sh --bootstrap-server %s --describe --topic %s",
-                                bootstrap, topic)),
+                                "kafka-topics.%s --bootstrap-server %s --describe --topic %s",
+                                ending, bootstrap, topic)),
                 new Line(
                         say("Kafka: produce"),
                         Texts.fill(
-                                "kafka-console-producer.sh --bootstrap-server %s --topic %s",
-                                bootstrap, topic)),
+                                "kafka-console-producer.%s --bootstrap-server %s --topic %s",
+                                ending, bootstrap, topic)),
                 new Line(
                         say("Kafka: consume"),
                         Texts.fill(
-                                "kafka-console-consumer.sh --bootstrap-server %s --topic %s"
+                                "kafka-console-consumer.%s --bootstrap-server %s --topic %s"
                                         + " --from-beginning",
-                                bootstrap, topic)),
+                                ending, bootstrap, topic)),
                 new Line(
                         say("Kafka: describe groups"),
                         Texts.fill(
-                                "kafka-consumer-groups.sh --bootstrap-server %s --describe"
+                                "kafka-consumer-groups.%s --bootstrap-server %s --describe"
                                         + " --all-groups",
-                                bootstrap)));
+                                ending, bootstrap)));
     }
 }

@@ -2,6 +2,7 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.CommandLines;
 import dev.vitrine.ui.theme.Styles;
@@ -87,7 +88,9 @@ public final class AddressButton extends SplitMenuButton {
 
     /// A menu item for each command.
     public List<MenuItem> lines() {
-        return CommandLines.of(status.bootstrap(), topic.get()).stream().map(this::item).toList();
+        return CommandLines.of(status.bootstrap(), topic.get(), OperatingSystem.current()).stream()
+                .map(this::item)
+                .toList();
     }
 
     private MenuItem item(CommandLines.Line line) {

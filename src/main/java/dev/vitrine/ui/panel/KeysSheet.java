@@ -3,6 +3,7 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.lecture.LectureKeys;
 import dev.vitrine.ui.theme.Styles;
 
@@ -26,7 +27,11 @@ public final class KeysSheet extends Sheet {
     private static final double ROW_GAP = 8;
 
     /// @param keys two spaces separate alternatives
-    private record Row(String keys, String does) {}
+    private record Row(String keys, String onMac, String does) {
+        Row(String keys, String does) {
+            this(keys, keys, does);
+        }
+    }
 
     private static final List<Row> ROWS =
             List.of(
@@ -63,9 +68,13 @@ public final class KeysSheet extends Sheet {
                     new Row("+  −  0", english("zoom in, zoom out, fit to the window")),
                     new Row(
                             english("Ctrl +  Ctrl −"),
+                            english("Cmd +  Cmd −"),
                             english("make everything larger or smaller")),
-                    new Row(english("Ctrl Z"), english("undo your last action")),
-                    new Row(english("Ctrl S"), english("save a picture of the window")),
+                    new Row(english("Ctrl Z"), english("Cmd Z"), english("undo your last action")),
+                    new Row(
+                            english("Ctrl S"),
+                            english("Cmd S"),
+                            english("save a picture of the window")),
                     new Row("[  ]", english("previous or next tab")),
                     new Row("F7  F8  F9", english("hide or show lesson, views, inspector")),
                     new Row("M", english("hide or show the metrics")),
@@ -86,6 +95,15 @@ public final class KeysSheet extends Sheet {
         inWindow.getChildren().setAll(columns(), heading);
         inWindow.managedProperty().bind(inWindow.visibleProperty());
         page.getChildren().setAll(inWindow, lecture());
+        if (OperatingSystem.isMac()) {
+            Label fn =
+                    new Label(
+                            say(
+                                    "On a MacBook, hold fn for F1 to F10. Home is fn ←, and End is"
+                                            + " fn →."));
+            fn.getStyleClass().add(Styles.MUTED);
+            page.getChildren().add(fn);
+        }
     }
 
     private static GridPane lecture() {
@@ -128,7 +146,11 @@ public final class KeysSheet extends Sheet {
         grid.setVgap(ROW_GAP);
         grid.getColumnConstraints().setAll(new ColumnConstraints(KEYS_WIDTH));
         for (int i = 0; i < rows.size(); i++) {
-            grid.addRow(i, key(rows.get(i).keys()), new Label(say(rows.get(i).does())));
+            Row row = rows.get(i);
+            grid.addRow(
+                    i,
+                    key(OperatingSystem.isMac() ? row.onMac() : row.keys()),
+                    new Label(say(row.does())));
         }
         return grid;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.Projector;
+import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.stage.StageLayout;
@@ -14,6 +15,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ZoomEvent;
 import javafx.scene.layout.StackPane;
 
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,59 @@ class DrawingViewTest {
         projector.apply(
                 new Event.PartitionChanged(
                         1, now, "orders", 0, List.of(1, 2, 3), List.of(1, 2, 3), 1, 0, 0));
+    }
+
+    @Test
+    void pinchZoomsInSteps() {
+        List<Double> steps = new ArrayList<>();
+        Fx.on(() -> {
+            DrawingView view =
+                    new DrawingView(
+                            new DrawingSource() {
+                                @Override
+                                public String id() {
+                                    return "zoomed";
+                                }
+
+                                @Override
+                                public String describe(Snapshot snapshot) {
+                                    return "";
+                                }
+
+                                @Override
+                                public Drawing draw(DrawingInput input, TextMeasure measure) {
+                                    return new StageLayout().draw(input, measure);
+                                }
+
+                                @Override
+                                public boolean moved(Gesture gesture) {
+                                    assertThat(gesture.kind()).isEqualTo(Gesture.Kind.ZOOM);
+                                    steps.add(Math.signum(gesture.dy()));
+                                    return false;
+                                }
+                            });
+            for (double factor : new double[] {1.1, 1.1, 1.1, 1.1, 0.8, 0.8}) {
+                view.fireEvent(
+                        new ZoomEvent(
+                                ZoomEvent.ZOOM,
+                                0,
+                                0,
+                                0,
+                                0,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                factor,
+                                factor,
+                                null));
+            }
+            return true;
+        });
+
+        assertThat(steps).containsExactly(1.0, -1.0);
     }
 
     private static void click(DrawingView view, String factId) {

@@ -3,6 +3,7 @@ package dev.vitrine.ui.view.logs;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -113,12 +114,18 @@ public final class LogsView implements View {
                         tool(
                                 "closer",
                                 "+",
-                                say("Wider cells (Ctrl + wheel, or +)"),
+                                say(
+                                        OperatingSystem.isMac()
+                                                ? "Wider cells (pinch, or +)"
+                                                : "Wider cells (Ctrl + wheel, or +)"),
                                 () -> view.zoom(ZOOM_BUTTON, 0)),
                         tool(
                                 "farther",
                                 "−",
-                                say("Narrower cells (Ctrl + wheel, or −)"),
+                                say(
+                                        OperatingSystem.isMac()
+                                                ? "Narrower cells (pinch, or −)"
+                                                : "Narrower cells (Ctrl + wheel, or −)"),
                                 () -> view.zoom(1 / ZOOM_BUTTON, 0)));
     }
 
