@@ -6,11 +6,13 @@
 
   <groupId>dev.vitrine</groupId>
   <artifactId>vitrine</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <name>Vitrine</name>
   <description>A Kafka cluster behind glass: run it, break it, see why.</description>
 
   <properties>
+    <!-- A release sets it from its tag: -Drevision=0.2.0 -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <javafx.version>26.0.1</javafx.version>
@@ -142,7 +144,7 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <condition property="jdk.missing" value="Vitrine needs a JDK 25 or newer and none was found: install one, for example Temurin 25 from https://adoptium.net, beside the Java that Maven runs on.">
+                <condition property="jdk.missing" value="Vitrine needs a JDK 25 or newer and none was found: install one, for example Temurin 25 from https://adoptium.net, or set JAVA25_HOME to its folder.">
                   <not>
                     <or>
                       <javaversion atleast="25"/>
@@ -153,9 +155,15 @@
                             <fileset dir="${env.JAVA_HOME}" includes="release" erroronmissingdir="false"/>
                             <fileset dir="${env.JAVA25_HOME}" includes="release" erroronmissingdir="false"/>
                             <fileset dir="${env.JAVA_HOME_25_X64}" includes="release" erroronmissingdir="false"/>
-                            <fileset dir="/" erroronmissingdir="false" includes="usr/lib/jvm/*/release usr/java/*/release usr/jdk/*/release opt/java/*/release Library/Java/JavaVirtualMachines/*/Contents/Home/release"/>
-                            <fileset dir="C:/Program Files/Java" includes="*/release" erroronmissingdir="false"/>
-                            <fileset dir="${user.home}" erroronmissingdir="false" includes=".jdks/*/release .m2/jdks/*/release .sdkman/candidates/java/*/release .gradle/jdks/*/release .jenv/versions/*/release .jbang/cache/jdks/*/release .asdf/installs/*/release .jabba/jdk/*/release scoop/apps/*/*/release Library/Java/JavaVirtualMachines/*/Contents/Home/release"/>
+                            <fileset dir="/" erroronmissingdir="false" includes="usr/lib/jvm/*/release usr/lib64/jvm/*/release usr/local/java/*/release usr/java/*/release usr/jdk/*/release opt/java/*/release Library/Java/JavaVirtualMachines/*/Contents/Home/release"/>
+                            <fileset dir="C:/Program Files" erroronmissingdir="false">
+                              <include name="Amazon Corretto/*/release"/>
+                              <include name="BellSoft/*/release"/>
+                              <include name="Eclipse Adoptium/*/release"/>
+                              <include name="Java/*/release"/>
+                              <include name="Zulu/*/release"/>
+                            </fileset>
+                            <fileset dir="${user.home}" erroronmissingdir="false" includes=".jdks/*/release .m2/jdks/*/release .sdkman/candidates/java/*/release .gradle/jdks/*/release .jenv/versions/*/release .jbang/cache/jdks/*/release .asdf/installs/java/*/release .local/share/mise/installs/java/*/release .jabba/jdk/*/release scoop/apps/*/*/release Library/Java/JavaVirtualMachines/*/Contents/Home/release"/>
                           </union>
                           <containsregexp xmlns="antlib:org.apache.tools.ant.types.resources.selectors" expression="JAVA_VERSION=.(2[5-9]|[3-9][0-9])"/>
                         </restrict>
@@ -183,7 +191,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals><goal>select-jdk-toolchain</goal></goals>

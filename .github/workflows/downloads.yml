@@ -25,6 +25,10 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Take the version from the tag
+        if: github.ref_type == 'tag'
+        shell: bash
+        run: echo "MAVEN_ARGS=-Drevision=${GITHUB_REF_NAME#v}" >>"$GITHUB_ENV"
       - run: mvn -B -ntp -DskipTests package -Pinstaller
       - name: Play a lesson with the installed application
         shell: bash

@@ -50,13 +50,19 @@ class Installer {
         this.packaged = packaged;
         this.target = packaged.resolveSibling("installer");
         this.work = target.resolve("work");
-        // macOS accepts no version that begins with 0.
-        this.version = os == Os.MAC ? version.replaceFirst("^0\\.", "1.") : version;
+        this.version = os == Os.MAC ? forMac(version) : version;
+    }
+
+    /// macOS accepts no version that begins with 0. There the first number is always one higher, so
+    /// that a later version never looks older.
+    private static String forMac(String version) {
+        int dot = version.indexOf('.');
+        return (Integer.parseInt(version.substring(0, dot)) + 1) + version.substring(dot);
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
         System.setProperty("java.awt.headless", "true");
-        new Installer(Path.of(args[0]).toAbsolutePath(), args[1].replace("-SNAPSHOT", "")).make();
+        new Installer(Path.of(args[0]).toAbsolutePath(), args[1].replaceFirst("-.*", "")).make();
     }
 
     private void make() throws IOException, InterruptedException {

@@ -2,8 +2,13 @@
 rem Vitrine's launcher: finds a Java 25 or newer, then runs the application on it.
 rem Delayed expansion would remove the exclamation marks from names of folders.
 setlocal disabledelayedexpansion
-for %%h in ("%~dp0..") do set "vitrine_home=%%~fh"
+rem The short form of the path: Java cannot read letters that the system's code page lacks.
+for %%h in ("%~dp0..") do set "vitrine_home=%%~fsh"
+if exist "%vitrine_home%\lib\vitrine.options" goto find_java
+echo Vitrine cannot start without its folder lib. Unpack the whole archive, then start bin\vitrine.bat in the new folder. 1>&2
+goto refuse
 
+:find_java
 set "java_found="
 if defined JAVA_HOME set "candidate=%JAVA_HOME:"=%"
 if defined JAVA_HOME call :consider
@@ -19,6 +24,8 @@ if not defined java_found call :consider_versions "%USERPROFILE%\.jdks"
 if not defined java_found call :consider_versions "%USERPROFILE%\.gradle\jdks"
 if defined java_found goto start
 echo Vitrine needs Java 25 or newer for x64 and found none: install a JDK 25, for example Temurin from https://adoptium.net, or set JAVA_HOME to one. 1>&2
+
+:refuse
 rem After a double click the sentence would vanish with its window.
 if "%~1"=="" pause
 exit /b 2
@@ -32,12 +39,8 @@ rem What the JVM learnt when Vitrine was packaged; another JVM than that one pas
 set "aot="
 if exist "%vitrine_home%\lib\vitrine.aot" set aot="-XX:AOTCache=%vitrine_home%\lib\vitrine.aot" "-Xlog:aot*=off"
 
-rem Vitrine writes UTF-8.
-for /f "tokens=2 delims=:." %%p in ('chcp') do set "code_page=%%p"
-chcp 65001 >nul
 "%java_found%\bin\java.exe" "@%vitrine_home%\lib\vitrine.options" %aot% %VITRINE_OPTS% "-Dvitrine.home=%vitrine_home%" --module-path "%modules%" --module dev.vitrine %*
 set "exit_code=%errorlevel%"
-chcp %code_page% >nul
 if not "%exit_code%"=="0" if "%~1"=="" pause
 exit /b %exit_code%
 
