@@ -9,6 +9,9 @@ import java.util.SequencedMap;
 public final class TopicSettings {
     private TopicSettings() {}
 
+    /// The most partitions that one request can create, as in Kafka.
+    public static final int PARTITIONS_MAX = 10_000;
+
     /// All settings by name, in the order in which Kafka checks them.
     public static final SequencedMap<String, Setting> ALL =
             SettingTable.ofResources("topic.settings");

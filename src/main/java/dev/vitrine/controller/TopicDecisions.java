@@ -2,6 +2,7 @@ package dev.vitrine.controller;
 
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
+import dev.vitrine.config.TopicSettings;
 import dev.vitrine.event.Reason;
 
 import org.apache.kafka.common.Uuid;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 final class TopicDecisions {
     /// The maximum number of partitions that a request may create. More are rejected with
     /// POLICY_VIOLATION, as in Kafka (`MAX_PARTITIONS_PER_BATCH`).
-    static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
+    static final int PARTITIONS_PER_REQUEST_MAX = TopicSettings.PARTITIONS_MAX;
 
     /// The maximum number of records that a request may cause in Kafka, one for each topic,
     /// partition and setting. More are rejected with POLICY_VIOLATION (`MAX_RECORDS_PER_USER_OP`).

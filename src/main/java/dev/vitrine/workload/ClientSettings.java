@@ -4,14 +4,17 @@ import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /// The settings of the lesson's clients. They are Kafka's defaults with two exceptions: records
@@ -30,6 +33,14 @@ final class ClientSettings {
     /// A broker's number or address.
     private static final Pattern BOOTSTRAP =
             Pattern.compile("broker \\d{1,3}|127\\.0\\.0\\.1:\\d{1,5}");
+
+    private static final Map<String, ConfigKey> PRODUCER_KEYS =
+            ProducerConfig.configDef().configKeys();
+    private static final Map<String, ConfigKey> CONSUMER_KEYS =
+            ConsumerConfig.configDef().configKeys();
+
+    /// The address for settings that are only checked.
+    private static final String NO_BROKER = "127.0.0.1:0";
 
     private static final int AUDIT_FETCH_WAIT_MS = 10;
     private static final int BACKOFF_MS = 20;
@@ -126,22 +137,72 @@ final class ClientSettings {
         return all;
     }
 
-    /// @throws WorkloadException when Kafka's client does not know a setting
+    /// @throws WorkloadException when Kafka's client does not know a setting, or rejects its value
     static void checkProducer(Map<String, String> asked) {
-        checkKnown("producer", ProducerConfig.configNames(), asked);
+        checkKnown("producer", PRODUCER_KEYS, asked);
     }
 
-    /// @throws WorkloadException when Kafka's client does not know a setting
+    /// @throws WorkloadException when Kafka's client does not know a setting, or rejects its value
     static void checkConsumer(Map<String, String> asked) {
-        checkKnown("consumer", ConsumerConfig.configNames(), asked);
+        checkKnown("consumer", CONSUMER_KEYS, asked);
     }
 
-    private static void checkKnown(String kind, Set<String> known, Map<String, String> asked) {
-        for (String name : asked.keySet()) {
-            if (!known.contains(name)) {
+    /// Lets Kafka's client check whether the settings fit together.
+    ///
+    /// @throws WorkloadException with one sentence when it rejects them
+    static void checkTogether(ProducerPlan plan) {
+        ProducerPlan checked = plan;
+        for (String name : namingClasses(PRODUCER_KEYS, plan.settings())) {
+            checked = checked.with(name, "");
+        }
+        ofProducer(checked, NO_BROKER);
+    }
+
+    /// The same for a consumer.
+    static void checkTogether(ConsumerPlan plan) {
+        ConsumerPlan checked = plan;
+        for (String name : namingClasses(CONSUMER_KEYS, plan.settings())) {
+            checked = checked.with(name, "");
+        }
+        ofConsumer(checked, NO_BROKER);
+    }
+
+    private static List<String> namingClasses(
+            Map<String, ConfigKey> known, Map<String, String> settings) {
+        return known.values().stream()
+                .filter(key -> namesClass(key) && settings.containsKey(key.name))
+                .map(key -> key.name)
+                .toList();
+    }
+
+    /// Checking such a setting would load the class. Reading a lesson must not do that.
+    private static boolean namesClass(ConfigKey key) {
+        return key.type == ConfigDef.Type.CLASS
+                || key.name.equals(AbstractConfig.CONFIG_PROVIDERS_CONFIG);
+    }
+
+    private static void checkValue(ConfigKey key, String value) {
+        try {
+            if (!namesClass(key)) {
+                Object parsed = ConfigDef.parseType(key.name, value, key.type);
+                if (key.validator != null) {
+                    key.validator.ensureValid(key.name, parsed);
+                }
+            }
+        } catch (ConfigException e) {
+            throw new WorkloadException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static void checkKnown(
+            String kind, Map<String, ConfigKey> known, Map<String, String> asked) {
+        asked.forEach((name, value) -> {
+            ConfigKey key = known.get(name);
+            if (key == null) {
                 throw new WorkloadException("Kafka's " + kind + " has no setting \"" + name + "\"");
             }
-        }
+            checkValue(key, value);
+        });
         String bootstrap = asked.get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG);
         if (bootstrap != null && !BOOTSTRAP.matcher(bootstrap).matches()) {
             throw new WorkloadException(

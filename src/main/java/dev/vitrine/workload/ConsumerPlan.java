@@ -249,4 +249,11 @@ public record ConsumerPlan(
                 output,
                 ClientSettings.with(settings, setting, value));
     }
+
+    /// @throws WorkloadException with one sentence when its settings contradict each other
+    public void checkSettings() {
+        if (!settings.isEmpty()) {
+            ClientSettings.checkTogether(this);
+        }
+    }
 }

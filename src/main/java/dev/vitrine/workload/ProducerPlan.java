@@ -70,6 +70,13 @@ public record ProducerPlan(
         return new ProducerPlan(name, topic, -1, "all", true, List.of(), List.of(), 0, 0, Map.of());
     }
 
+    /// @throws WorkloadException with one sentence when its settings contradict each other
+    public void checkSettings() {
+        if (!settings.isEmpty()) {
+            ClientSettings.checkTogether(this);
+        }
+    }
+
     /// Empty if the producer uses no transactions.
     public String transactionalId() {
         return settings.getOrDefault(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "");

@@ -6,6 +6,7 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultVerb;
 import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.lesson.file.ObjectSchema;
+import dev.vitrine.projection.Projector;
 
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,16 @@ final class LessonGuideTest {
     @Test
     void tableOfFunctionsMatchesTheCode() throws IOException {
         check("functions", functions());
+    }
+
+    @Test
+    void listOfMetricsMatchesTheCode() throws IOException {
+        check(
+                "metrics",
+                new Projector()
+                        .snapshot().diagnostics().metrics().now().stream()
+                                .map(metric -> "`" + metric.name() + "`")
+                                .collect(Collectors.joining(",\n", "", ".\n")));
     }
 
     @Test

@@ -83,11 +83,15 @@ final class KafkaNames {
         if (names.contains(name)) {
             return Optional.empty();
         }
-        // There are too many names to list them all.
+        // Only the metrics are few enough to list them all.
+        String all =
+                parameter == Parameter.METRIC
+                        ? "; the metrics are " + String.join(", ", names)
+                        : "";
         String hint =
                 SpellingSuggestion.to(name, names)
                         .map(near -> "; did you mean \"" + near + "\"?")
-                        .orElse("");
+                        .orElse(all);
         return Optional.of("\"" + name + "\" is not " + parameter.words + hint);
     }
 

@@ -48,7 +48,13 @@ public final class ActionReader {
     private static final Pattern NOT_IN_TOPIC = Pattern.compile("[^A-Za-z0-9._-]\\p{M}*");
     private static final int TOPIC_CHARS_MAX = 249;
 
+    /// The most bytes that one `send` may write. Each replica needs that much of the disk.
+    private static final long SEND_BYTES_MAX = 4_000_000_000L;
+
     private final String source;
+
+    /// The size of the records of each producer that was read.
+    private final Map<String, Integer> recordBytes = new TreeMap<>();
 
     public ActionReader(String source) {
         this.source = source;
@@ -188,6 +194,8 @@ public final class ActionReader {
                             fields.integer("recordBytes", 0),
                             fields.number("recordsPerSecond", 0),
                             producerSettings(fields));
+            plan.checkSettings();
+            recordBytes.put(plan.name(), plan.recordBytes());
             symbols.producers().add(plan.name());
             symbols.keys().addAll(plan.keys());
             if (plan.isTransactional()) {
@@ -248,6 +256,7 @@ public final class ActionReader {
                             .withStuckAfter(fields.integer("stuckAfter", ConsumerPlan.NEVER_STUCK))
                             .withFailures(failures(fields, symbols))
                             .withOutput(output(fields, symbols));
+            plan.checkSettings();
             symbols.consumers().add(plan.name());
             if (!plan.failures().deadLetterTopic().isEmpty()) {
                 symbols.producers().add(plan.deadLetterProducer());
@@ -414,9 +423,18 @@ public final class ActionReader {
         if (!key.isEmpty()) {
             symbols.keys().add(key);
         }
+        String producer = fields.existingName("producer", "producer", symbols.producers());
+        int records = fields.integer("records", 1);
+        long bytes = recordBytes.getOrDefault(producer, 0);
+        if (records * bytes > SEND_BYTES_MAX) {
+            throw fields.wrong(
+                    "records",
+                    "%d records of %d bytes are more than the %d GB that can be sent at once"
+                            .formatted(records, bytes, SEND_BYTES_MAX / 1_000_000_000));
+        }
         return new Action.Send(
-                fields.existingName("producer", "producer", symbols.producers()),
-                fields.integer("records", 1),
+                producer,
+                records,
                 fields.integer("partition", LessonProducer.AS_PLANNED),
                 key,
                 value);

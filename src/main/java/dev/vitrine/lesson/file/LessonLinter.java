@@ -1,6 +1,9 @@
 package dev.vitrine.lesson.file;
 
 import dev.vitrine.config.BrokerSettings;
+import dev.vitrine.config.Setting;
+import dev.vitrine.config.Settings;
+import dev.vitrine.config.TopicSettings;
 import dev.vitrine.fault.TimeCommand;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Expectation;
@@ -43,6 +46,8 @@ import java.util.stream.Stream;
 /// 8. A fault names a client that the lesson does not start.
 /// 9. A step introduces a term that has been explained before.
 /// 10. A challenge has no solution.
+/// 11. A setting asks for more partitions than a topic can have.
+/// 12. A producer's rate would soon fill the disk.
 ///
 /// Only playing the lesson shows whether its waits end and exactly one answer is right.
 final class LessonLinter {
@@ -50,6 +55,16 @@ final class LessonLinter {
 
     /// The longest acceptable timeout of a wait, in minutes of the wall clock.
     private static final long TIMEOUT_MINUTES_MAX = 10;
+
+    /// The highest acceptable rate of a producer.
+    private static final long MEGABYTES_PER_SECOND_MAX = 50;
+
+    /// The settings that give the number of partitions of topics that brokers create.
+    private static final List<Setting> PARTITION_COUNTS =
+            List.of(
+                    BrokerSettings.NUM_PARTITIONS,
+                    BrokerSettings.OFFSETS_TOPIC_NUM_PARTITIONS,
+                    BrokerSettings.TRANSACTION_STATE_NUM_PARTITIONS);
 
     private static final long MS_PER_MINUTE = 60_000;
 
@@ -95,6 +110,7 @@ final class LessonLinter {
                 linter.checkWaits(step, known, place);
                 linter.checkPause(step, place);
                 linter.checkChoices(step, place);
+                linter.checkRates(step.actions(), place.then("act"));
                 linter.checkClients(step, clients, place);
                 linter.checkTerms(step, explained, place);
                 known = knownAfter(step);
@@ -104,6 +120,9 @@ final class LessonLinter {
         linter.checkNames();
         linter.checkRestarts(lesson);
         linter.checkSolution(lesson);
+        linter.checkPartitions(lesson);
+        linter.checkRates(
+                lesson.topology().clients().producers(), new Place("topology", "producers"));
         return List.copyOf(linter.warnings);
     }
 
@@ -112,7 +131,7 @@ final class LessonLinter {
     }
 
     private void add(Json.At at, String sentence) {
-        warnings.add(source + ":" + at.line() + ":" + at.column() + ": " + sentence);
+        warnings.add(Warning.at(source, at, sentence));
     }
 
     /// The path to a value: names of fields and indexes of items.
@@ -292,6 +311,33 @@ final class LessonLinter {
                     new Place("challenge"),
                     "there is no solution, so rehearse and play --check test the cluster as it is"
                             + " at the start");
+        }
+    }
+
+    private void checkPartitions(Lesson lesson) {
+        Settings settings = Settings.ofBroker(lesson.topology().settings());
+        for (Setting count : PARTITION_COUNTS) {
+            if (settings.intOf(count) > TopicSettings.PARTITIONS_MAX) {
+                add(
+                        new Place("topology", "settings", count.name()),
+                        "no topic can be created with this setting: a topic starts with at most "
+                                + TopicSettings.PARTITIONS_MAX
+                                + " partitions");
+            }
+        }
+    }
+
+    private void checkRates(List<? extends Action> actions, Place list) {
+        for (int i = 0; i < actions.size(); i++) {
+            if (actions.get(i) instanceof Action.StartProducer(var plan)) {
+                long megabytes = (long) (plan.recordsPerSecond() * plan.recordBytes() / 1_000_000);
+                if (megabytes > MEGABYTES_PER_SECOND_MAX) {
+                    add(
+                            list.then(i),
+                            "%s would send %d MB a second, which soon fills the disk"
+                                    .formatted(plan.name(), megabytes));
+                }
+            }
         }
     }
 

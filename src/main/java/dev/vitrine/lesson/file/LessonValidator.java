@@ -78,7 +78,7 @@ public final class LessonValidator {
     }
 
     private void warn(String source, Json.At at, String sentence) {
-        warnings.add(source + ":" + at.line() + ":" + at.column() + ": " + sentence);
+        warnings.add(Warning.at(source, at, sentence));
     }
 
     // ---- each kind -----------------------------------------------------------------------------

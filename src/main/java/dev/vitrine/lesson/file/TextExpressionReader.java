@@ -40,7 +40,15 @@ final class TextExpressionReader {
                                 found.put(inside, new ParsedExpression(read));
                             }
                         } catch (LessonFileException e) {
-                            warnings.accept(String.valueOf(e.getMessage()));
+                            // `{"a": 1}` is JSON, not a mistake.
+                            if (!inside.stripLeading().startsWith("\"")) {
+                                warnings.accept(
+                                        Warning.at(
+                                                source,
+                                                new Json.At(e.line(), e.column()),
+                                                "the text shows these braces as they are: "
+                                                        + e.sentence()));
+                            }
                         }
                     });
         }

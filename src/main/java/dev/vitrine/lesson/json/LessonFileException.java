@@ -7,11 +7,13 @@ public final class LessonFileException extends RuntimeException {
 
     private final int line;
     private final int column;
+    private final String sentence;
 
     public LessonFileException(String source, Json.At at, String sentence) {
         super(source + ":" + at.line() + ":" + at.column() + ": " + TypedText.visible(sentence));
         this.line = at.line();
         this.column = at.column();
+        this.sentence = TypedText.visible(sentence);
     }
 
     /// For a file that cannot be read, so that there is no line to name.
@@ -19,6 +21,12 @@ public final class LessonFileException extends RuntimeException {
         super(source + ": " + TypedText.visible(sentence));
         this.line = 1;
         this.column = 1;
+        this.sentence = TypedText.visible(sentence);
+    }
+
+    /// The message without its place.
+    public String sentence() {
+        return sentence;
     }
 
     /// The line, starting at 1.

@@ -2,6 +2,7 @@ package dev.vitrine.lesson.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Guidance;
@@ -41,6 +42,29 @@ final class LessonReaderTest {
               ]
             }
             """;
+
+    @Test
+    void oneSendCannotFillTheDisk() {
+        String text =
+                SMALL.replace(
+                                "\"topic\": \"orders\"",
+                                "\"topic\": \"orders\", \"recordBytes\": 1000000")
+                        .replace(
+                                "\"fault\": \"kill old\"",
+                                "\"send\": { \"producer\": \"app\", \"records\": 100000 }");
+
+        assertThatThrownBy(() -> LessonReader.read("small.json", text))
+                .hasMessageContaining("100000 records of 1000000 bytes are more than the 4 GB");
+    }
+
+    @Test
+    void readingLoadsNoClassThatASettingNames() {
+        String settings = "\"settings\": { \"partitioner.class\": \"no.Such\" }";
+        String text = SMALL.replace("\"topic\": \"orders\"", "\"topic\": \"orders\", " + settings);
+
+        assertThat(LessonReader.read("small.json", text).topology().clients().producers())
+                .hasSize(1);
+    }
 
     @Test
     void readsALesson() {
@@ -167,6 +191,15 @@ final class LessonReaderTest {
                         + " | 8:75 | not both",
                 "\"fault\": \"kill old\" | \"configure\": { \"broker\": 1, \"setting\":"
                         + " \"log.retention.mss\", \"value\": 5 } | 16:60 | log.retention.mss",
+                "\"topic\": \"orders\" | \"topic\": \"orders\", \"settings\": {"
+                        + " \"compression.type\": \"zip\" } | 8:19 | Invalid value zip for"
+                        + " configuration compression.type",
+                "\"topic\": \"orders\" | \"topic\": \"orders\", \"settings\": { \"retries\": 0 } |"
+                        + " 8:19 | Must set retries to non-zero",
+                "\"fault\": \"kill old\" | \"startConsumer\": { \"name\": \"c\", \"topics\":"
+                    + " [\"orders\"], \"settings\": { \"auto.offset.reset\": \"first\" } } | 16:38"
+                    + " | auto.offset.reset",
+                "acknowledged(app) == 1 | metric(Size) == 1 | 17:52 | the metrics are",
                 "\"title\": \"T\" | \"title\": 7 | 2:12 | found 7, expected a text",
                 "\"title\": \"T\" | \"title\": \"T\", \"title\": \"U\" | 2:17 | is there twice",
                 "\"title\": \"T\", | \"title\": \"T\" | 3:3 | this is not valid JSON",

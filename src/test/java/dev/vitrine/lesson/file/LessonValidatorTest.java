@@ -92,6 +92,11 @@ final class LessonValidatorTest {
                 "\"send\": { \"producer\": \"app\" } }], | \"fault\": \"restart old\" }], | 3:15"
                         + " | auto.leader.rebalance.enable",
                 "\"fault\": \"kill old\" | \"time\": \"to election\" | 11:27 | time is paused",
+                "\"topology\": { | \"topology\": { \"settings\": {"
+                        + " \"offsets.topic.num.partitions\": 100000 }, | 3:63 | at most 10000"
+                        + " partitions",
+                "\"topic\": \"orders\" | \"topic\": \"orders\", \"recordBytes\": 1000000,"
+                        + " \"recordsPerSecond\": 1000 | 5:19 | 1000 MB a second",
                 "\"fault\": \"kill old\" | \"time\": \"1/20\" | 11:27 | waits up to 20 minutes",
                 "\"let\": { \"old\" | \"narrate\": \"Is {odl} up?\", \"let\": { \"old\" | 9:23"
                         + " | did you mean \"old\"?",
@@ -109,8 +114,15 @@ final class LessonValidatorTest {
         assertThat(warnings)
                 .singleElement()
                 .asString()
-                .startsWith("x.json:" + at + ": ")
+                .startsWith("x.json:" + at + ": warning: ")
                 .contains(words);
+    }
+
+    @Test
+    void jsonInATextIsNoMistake() {
+        String text = LESSON.replace("\"let\": {", "\"explain\": \"{\\\"a\\\": 1}\", \"let\": {");
+
+        assertThat(LessonValidator.read(folder.resolve("x.json"), text).warnings()).isEmpty();
     }
 
     @Test
@@ -132,8 +144,8 @@ final class LessonValidatorTest {
 
         assertThat(LessonValidator.read(german).warnings())
                 .contains(
-                        "de/small.json:2:3: small.json has no such text",
-                        "small.json:2:28: de/small.json does not translate \"S\"")
+                        "de/small.json:2:3: warning: small.json has no such text",
+                        "small.json:2:28: warning: de/small.json does not translate \"S\"")
                 .noneMatch(warn -> warn.startsWith("small.json:2:12:"));
     }
 
