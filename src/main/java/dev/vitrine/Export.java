@@ -17,7 +17,10 @@ import java.util.concurrent.Callable;
 /// `export RUN --events FILE`: writes the events of a recording for other programs.
 @Command(
         name = "export",
-        description = "Write the events of a recording as text, one JSON object per line.",
+        description =
+                "Write the events of a recording as text, one JSON object per line. If the"
+                        + " recording is cut off or corrupt, writes the events that can be read and"
+                        + " exits with code 1.",
         sortOptions = false)
 final class Export implements Callable<Integer> {
     private static final Path STANDARD_OUTPUT = Path.of("-");
@@ -50,6 +53,7 @@ final class Export implements Callable<Integer> {
             }
             if (!recording.remark().isEmpty()) {
                 spec.commandLine().getErr().println(recording.remark());
+                return Main.FAILED;
             }
         }
         return 0;

@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -122,6 +123,16 @@ class ExportTest {
             System.setOut(before);
         }
         assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(LINES);
+    }
+
+    @Test
+    void recordingThatIsCutOffGivesItsEventsAndFails() throws IOException {
+        byte[] whole = Files.readAllBytes(run);
+        Files.write(run, Arrays.copyOf(whole, whole.length - 12));
+        Path events = folder.resolve("run.jsonl");
+        assertThat(export(events)).isEqualTo(Main.FAILED);
+        assertThat(err.toString()).contains("is incomplete");
+        assertThat(events).content().startsWith("{\"type\":\"NodePaused\"");
     }
 
     @Test
