@@ -10,8 +10,10 @@ import dev.vitrine.lesson.player.SnapshotFeed;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.LessonStage;
+import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SvgPainter;
 import dev.vitrine.ui.handout.Figure;
 import dev.vitrine.ui.handout.HandoutPage;
@@ -48,6 +50,9 @@ final class Handout implements Callable<Integer> {
 
     /// On A4 paper its texts are still readable.
     private static final double WIDTH = 1_000;
+
+    /// Around the content of a picture.
+    private static final double MARGIN = 8;
 
     /// More partitions need more height.
     private static final double[] HEIGHTS = {460, 520, 580, 640, 700, 760, 820};
@@ -153,10 +158,19 @@ final class Handout implements Callable<Integer> {
             Snapshot now = stage.now();
             Drawing drawing = HeadlessDrawing.of(() -> stage.draw(now, palette, WIDTH, HEIGHTS));
             return new Figure(
-                    caption,
-                    SvgPainter.of(drawing, palette, Ink.STAGE, caption),
-                    drawing.width(),
-                    drawing.height());
+                    caption, SvgPainter.of(drawing, palette, Ink.STAGE, caption), content(drawing));
+        }
+
+        /// Without the empty margin, a picture has larger letters on a phone.
+        private static Box content(Drawing drawing) {
+            Box used =
+                    Box.union(drawing.shapes().stream().map(Shape::bounds).toList()).inset(-MARGIN);
+            return Box.around(
+                    Math.max(0, used.x()),
+                    Math.max(0, used.y()),
+                    Math.min(drawing.width(), used.right()),
+                    Math.min(drawing.height(), used.bottom()),
+                    0);
         }
     }
 }

@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.Glossary;
+import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.handout.PlayedStep.Asked;
 
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /// Writes a lesson as one HTML file without scripts. On the screen each answer is folded away below
 /// its question. On paper all answers are on the last pages.
@@ -183,7 +186,7 @@ public final class HandoutPage {
                     .open(
                             "svg",
                             "viewBox",
-                            "0 0 " + Math.round(figure.width()) + " " + Math.round(figure.height()),
+                            viewBox(figure.shown()),
                             "role",
                             "img",
                             "aria-label",
@@ -193,6 +196,12 @@ public final class HandoutPage {
                     .close("svg")
                     .close("label");
         }
+    }
+
+    private static String viewBox(Box box) {
+        return DoubleStream.of(box.x(), box.y(), box.width(), box.height())
+                .mapToObj(number -> Long.toString(Math.round(number)))
+                .collect(Collectors.joining(" "));
     }
 
     // ---- the end -------------------------------------------------------------------------------
