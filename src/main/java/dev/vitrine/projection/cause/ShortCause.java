@@ -2,6 +2,7 @@ package dev.vitrine.projection.cause;
 
 import static dev.vitrine.projection.cause.ShortCauseText.ASSIGNED;
 import static dev.vitrine.projection.cause.ShortCauseText.ASSIGNED_AGAIN;
+import static dev.vitrine.projection.cause.ShortCauseText.BROKER_BACK;
 import static dev.vitrine.projection.cause.ShortCauseText.BROKER_SILENT;
 import static dev.vitrine.projection.cause.ShortCauseText.BROKER_STARTED;
 import static dev.vitrine.projection.cause.ShortCauseText.BROKER_STOPPING;
@@ -264,7 +265,7 @@ public final class ShortCause {
             }
             case Reason.BrokerStopping(int broker) -> texts.say(BROKER_STOPPING, broker);
             case Reason.BrokerRestarted(int broker, boolean _) -> texts.say(BROKER_STARTED, broker);
-            case Reason.BrokerUnfenced(int broker) -> texts.say(BROKER_STARTED, broker);
+            case Reason.BrokerUnfenced(int broker) -> texts.say(BROKER_BACK, broker);
             default -> null;
         };
     }

@@ -7,6 +7,7 @@ public enum ShortCauseText {
     BROKER_SILENT("Broker %s was silent for %s s"),
     BROKER_STOPPING("Broker %s is shutting down"),
     BROKER_STARTED("Broker %s started again"),
+    BROKER_BACK("Broker %s answers again"),
     COPIED_ALL("Broker %s copied everything"),
     COPIES_SLOWLY("Broker %s copied too slowly"),
     HAD_OTHER_RECORDS("Broker %s had records that the leader of %s does not have"),

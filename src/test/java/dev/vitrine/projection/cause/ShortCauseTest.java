@@ -70,6 +70,15 @@ final class ShortCauseTest extends EventsByHand {
     }
 
     @Test
+    void brokerThatWasOnlySilentHasNotStartedAgain() {
+        partition(List.of(1), -1, 1, new Reason.BrokerFenced(1));
+        fence(1);
+        now += 1_000;
+        partition(List.of(1), 1, 2, new Reason.BrokerUnfenced(1));
+        assertThat(text()).startsWith("Broker 1 answers again");
+    }
+
+    @Test
     void killedFollower() {
         kill(3);
         now += 900;
