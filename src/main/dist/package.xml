@@ -31,7 +31,13 @@
     <fileSet>
       <directory>.</directory>
       <outputDirectory>.</outputDirectory>
-      <includes><include>LICENSE</include><include>README.md</include></includes>
+      <includes><include>LICENSE</include></includes>
+    </fileSet>
+    <fileSet>
+      <!-- The README for students. -->
+      <directory>src/main/dist</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes><include>README.md</include></includes>
     </fileSet>
   </fileSets>
   <dependencySets>

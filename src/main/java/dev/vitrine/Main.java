@@ -5,6 +5,7 @@ import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.recording.RecordingException;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.WindowLauncher;
@@ -35,7 +36,12 @@ import java.util.concurrent.Callable;
 /// its stack trace).
 @Command(
         name = "vitrine",
-        description = "Run a real Kafka cluster on this computer and see what happens inside it.",
+        description = {
+            "See what happens inside a Kafka cluster that runs on this computer.",
+            "The brokers are Vitrine's own. They speak Kafka's protocol, and tests compare them"
+                + " with Apache Kafka 4.4. The project is not affiliated with the Apache Software"
+                + " Foundation."
+        },
         subcommands = {
             Play.class,
             Lessons.class,
@@ -89,6 +95,9 @@ public final class Main implements Callable<Integer> {
 
     public static void main(String[] args) {
         JarUrls.install();
+        if (OperatingSystem.current() == OperatingSystem.WINDOWS) {
+            WindowsConsole.useUtf8();
+        }
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         System.exit(run(out, err, args));

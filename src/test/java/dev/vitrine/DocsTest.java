@@ -2,6 +2,8 @@ package dev.vitrine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.vitrine.fault.Fault;
 
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 /// Checks the links, names and commands in the documentation.
 class DocsTest {
     private static final Path SOURCES = Path.of("src/main/java/dev/vitrine");
+    private static final String ARCHIVE_README = "src/main/dist/README.md";
     private static final int SMALL_PACKAGE_FILES_MAX = 20;
 
     @Test
@@ -109,9 +112,40 @@ class DocsTest {
     }
 
     @Test
-    void commandsOfTheReadmeExist() throws IOException {
+    void readmeOfTheArchiveNeedsOnlyTheArchive() throws IOException {
+        assertThat(Path.of(ARCHIVE_README))
+                .content(UTF_8)
+                .doesNotContain("mvn", "Maven", "target/");
+        assertThat(firstOfEachMatch(ARCHIVE_README, "\\]\\(([^):#]+)\\)"))
+                .containsExactly("scenarios/README.md", "LICENSE");
+        assertThat(firstOfEachMatch("scenarios/README.md", "\\]\\(([^):#]+)\\)"))
+                .noneMatch(target -> target.startsWith(".."));
+    }
+
+    @Test
+    void readmesAndHelpSayWhoseBrokersTheyAre() throws IOException {
+        StringWriter help = new StringWriter();
+        Main.run(new PrintWriter(help, true), new PrintWriter(help, true), "--help");
+        for (String text :
+                List.of(
+                        Files.readString(Path.of("README.md")),
+                        Files.readString(Path.of(ARCHIVE_README)),
+                        help.toString())) {
+            assertThat(text.replaceAll("\\s+", " "))
+                    .contains(
+                            "The brokers are Vitrine's own",
+                            "speak Kafka's protocol",
+                            "with Apache Kafka 4.4",
+                            "not affiliated with the Apache Software Foundation")
+                    .doesNotContain("real Kafka");
+        }
+    }
+
+    @Test
+    void commandsOfTheReadmesExist() throws IOException {
         List<String> commands = firstOfEachMatch("README.md", "bin/vitrine ([a-z]+)");
         assertThat(commands).contains("serve", "play", "simulate");
+        commands.addAll(firstOfEachMatch(ARCHIVE_README, "bin/vitrine ([a-z]+) "));
         for (String command : commands) {
             StringWriter out = new StringWriter();
             PrintWriter writer = new PrintWriter(out, true);

@@ -12,7 +12,10 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+
+import java.util.List;
 
 /// The about page: versions, and the limits of what the window stores.
 public final class AboutSheet extends Sheet {
@@ -27,9 +30,18 @@ public final class AboutSheet extends Sheet {
         Label what =
                 new Label(
                         say(
-                                "Vitrine runs a real Kafka cluster on your computer and shows what"
-                                        + " happens inside it.\n"
-                                        + "Any Kafka client on this computer can connect to it."));
+                                "Vitrine shows what happens inside a Kafka cluster. Any Kafka"
+                                        + " client on this computer can connect to it."));
+        Label whose =
+                new Label(
+                        say(
+                                "The brokers are Vitrine's own. They speak Kafka's protocol, and"
+                                    + " tests compare them with Apache Kafka 4.4. The project is"
+                                    + " not affiliated with the Apache Software Foundation."));
+        for (Label text : List.of(what, whose)) {
+            text.setWrapText(true);
+            text.setMinHeight(Region.USE_PREF_SIZE);
+        }
         Label versions =
                 PanelParts.live(
                         new Label(),
@@ -46,7 +58,7 @@ public final class AboutSheet extends Sheet {
         GridPane table = table();
         table.visibleProperty().bind(limits.selectedProperty());
         table.managedProperty().bind(limits.selectedProperty());
-        VBox content = new VBox(12, what, versions, limits, table);
+        VBox content = new VBox(12, what, whose, versions, limits, table);
         content.setPrefWidth(WIDTH);
         return content;
     }
