@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -24,6 +25,12 @@ import java.util.function.Consumer;
 /// Every node reports each change of metadata when it applies the change. The id of a topic and the
 /// epoch of a partition show which report is the newest. Older ones are ignored.
 public final class TopicsFold implements Copyable {
+    public static final String TRANSACTIONS_TOPIC = "__transaction_state";
+
+    /// A user's topic may begin with two underscores, too.
+    private static final Set<String> INTERNAL =
+            Set.of(OffsetsTopic.NAME, TRANSACTIONS_TOPIC, "__share_group_state");
+
     /// The most ids of deleted topics. They are kept so that the late report of a node does not
     /// restore a topic.
     private static final int DELETED_MAX = 1_000;
@@ -80,7 +87,7 @@ public final class TopicsFold implements Copyable {
 
     /// Whether a topic is one of Kafka's own.
     public static boolean isInternal(String topic) {
-        return topic.startsWith("__");
+        return INTERNAL.contains(topic);
     }
 
     public void creationFailed(Event.TopicCreationFailed event) {

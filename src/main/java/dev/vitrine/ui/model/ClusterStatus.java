@@ -190,22 +190,26 @@ public record ClusterStatus(
                 .since(snapshot, Incident.Kind.LEADERLESS);
     }
 
-    /// Groups stop when Kafka's internal topics have no leader, so this is not left out.
+    /// Groups and transactions stop when Kafka's internal topics have no leader, so this is not
+    /// left out.
     private static Trouble internalLeaderless(Snapshot snapshot) {
-        return snapshot.topics().stream()
-                .filter(topic -> topic.internal())
-                .filter(topic -> topic.partitions().stream().anyMatch(PartitionView::isOffline))
-                .findFirst()
-                .map(topic ->
-                        new Trouble(
-                                say("%s leaderless", topic.name()),
-                                say("internal topic leaderless"),
-                                say(
-                                        "Partitions of Kafka's internal topic %s have no leader."
-                                            + " What it stores cannot be read or written, such as"
-                                            + " the committed offsets of groups.",
-                                        topic.name())))
-                .orElse(Trouble.NONE);
+        String names =
+                snapshot.topics().stream()
+                        .filter(topic -> topic.internal())
+                        .filter(topic ->
+                                topic.partitions().stream().anyMatch(PartitionView::isOffline))
+                        .map(topic -> topic.name())
+                        .collect(Collectors.joining(", "));
+        return names.isEmpty()
+                ? Trouble.NONE
+                : new Trouble(
+                        say("%s leaderless", names),
+                        say("internal topic leaderless"),
+                        say(
+                                "Partitions of %s have no leader. Kafka stores the offsets of"
+                                        + " groups and the state of transactions in such internal"
+                                        + " topics.",
+                                names));
     }
 
     private static Trouble missing(Map<String, String> topics) {

@@ -23,6 +23,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Draws the brokers' cards: a frame, a header, and the replicas as rows or as glyphs.
 final class BrokerCards {
@@ -251,9 +254,20 @@ final class BrokerCards {
             return;
         }
         double room = card.width() - 2 * padding();
-        boolean isWhole = drawing.width(words, TextStyle.SMALL) <= room;
-        String written = isWhole ? words : words.substring(0, words.lastIndexOf(" · ") + 1).strip();
-        note(card, y, written.isEmpty() ? words : written, mutedOn(ground), ground);
+        List<PartitionView> internal = content.internalOn(node.id());
+        String counts = counts(internal);
+        boolean isOneTopic =
+                internal.stream().map(each -> each.id().topic()).distinct().count() == 1;
+        String shortest =
+                isOneTopic
+                        ? counts
+                        : say("internal partitions ×%s", NumberFormats.grouped(internal.size()));
+        String written =
+                Stream.of(words, counts)
+                        .filter(each -> drawing.width(each, TextStyle.SMALL) <= room)
+                        .findFirst()
+                        .orElse(shortest);
+        note(card, y, written, mutedOn(ground), ground);
         drawing.add(
                 new DrawnElement(
                         "internal-" + node.id(),
@@ -271,10 +285,16 @@ final class BrokerCards {
             return "";
         }
         long led = internal.stream().filter(each -> each.leader() == node.id()).count();
-        return internal.getFirst().id().topic()
-                + " ×"
-                + NumberFormats.grouped(internal.size())
-                + (led == 0 ? "" : say(" · leads %s", NumberFormats.grouped(led)));
+        return counts(internal) + (led == 0 ? "" : say(" · leads %s", NumberFormats.grouped(led)));
+    }
+
+    /// `__consumer_offsets ×3, __transaction_state ×2`
+    private static String counts(List<PartitionView> partitions) {
+        Map<String, Long> byTopic = new TreeMap<>();
+        partitions.forEach(each -> byTopic.merge(each.id().topic(), 1L, Long::sum));
+        return byTopic.entrySet().stream()
+                .map(each -> each.getKey() + " ×" + NumberFormats.grouped(each.getValue()))
+                .collect(Collectors.joining(", "));
     }
 
     private static Ink mutedOn(Ink ground) {
