@@ -210,7 +210,7 @@ final class LessonLayout {
                 new StageOptions(
                         true,
                         known == null ? EnumSet.allOf(Term.class) : known,
-                        turn == null ? List.of() : turn.actions(),
+                        turn == null ? List.of() : turn.due(),
                         model.phrasesProperty().get()));
         stage.redraw();
     }

@@ -53,6 +53,7 @@ public enum PanelText {
     NOT_AS_NEEDED("The cluster is not yet in the state that this step needs."),
     IN_SYNC_AGAIN("all replicas to be in sync again"),
     WENT_DIFFERENTLY("The cluster was changed, so this step went differently. The lesson goes on."),
+    OTHER_ORDER("You did this in another order, so the step went differently. The lesson goes on."),
 
     STEP_CHECKS("This step checks"),
     NOT_YET("not true yet"),

@@ -318,7 +318,7 @@ public final class Player implements AutoCloseable {
         Step ended = step.withValues(observer.facts());
         if (repairs.hasGivenUp()) {
             // The explanation would describe something that has not happened.
-            audience.onExplanation(audience.texts().say(PanelText.WENT_DIFFERENTLY));
+            audience.onExplanation(audience.texts().say(repairs.whyGivenUp()));
         } else if (!ended.explanation().isEmpty()) {
             audience.onExplanation(ended.explanation());
         }

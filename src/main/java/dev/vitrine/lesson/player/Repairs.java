@@ -57,6 +57,8 @@ final class Repairs {
 
     private boolean hasGivenUp;
 
+    private PanelText whyGivenUp = PanelText.WENT_DIFFERENTLY;
+
     Repairs(
             Cluster cluster,
             ClusterObserver observer,
@@ -80,6 +82,18 @@ final class Repairs {
     /// Whether this step continues without a part that has not worked.
     boolean hasGivenUp() {
         return hasGivenUp;
+    }
+
+    /// This step does not show what it was written for, so it gets no verdict.
+    ///
+    /// @param why what the student reads in place of its explanation
+    void giveUp(PanelText why) {
+        hasGivenUp = true;
+        whyGivenUp = why;
+    }
+
+    PanelText whyGivenUp() {
+        return whyGivenUp;
     }
 
     /// Offers to restore what does not run, although the script has it running, and to stop what
@@ -133,7 +147,7 @@ final class Repairs {
     /// @param failure what has not happened, as a sentence
     Next afterFailure(String failure, Audience audience) throws InterruptedException {
         if (offers == OFFERS_MAX) {
-            hasGivenUp = true;
+            giveUp(PanelText.WENT_DIFFERENTLY);
             return Next.GO_ON;
         }
         offers++;

@@ -161,6 +161,9 @@ final class StepActions {
         }
         List<Action> left = turn.open(observer.now());
         turn.done().forEach(script::add);
+        if (turn.isOutOfOrder()) {
+            repairs.giveUp(PanelText.OTHER_ORDER);
+        }
         return left;
     }
 

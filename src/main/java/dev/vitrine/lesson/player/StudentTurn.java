@@ -127,6 +127,46 @@ final class StudentTurn {
                 .sum();
     }
 
+    /// Whether the student has done an action before one that it must follow ([TurnOrder]). Call
+    /// [#open] first.
+    boolean isOutOfOrder() {
+        List<Action> log = since().toList();
+        for (int later = 1; later < actions.size(); later++) {
+            int laterAt = placeIn(log, later);
+            for (int earlier = 0; laterAt >= 0 && earlier < later; earlier++) {
+                if (TurnOrder.mustFollow(actions, earlier, later)
+                        && (!done.contains(earlier) || placeIn(log, earlier) > laterAt)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /// Where the student began an action of the turn; -1 for nowhere. A turn may have an action
+    /// twice, and the student may send its records in several parts.
+    private int placeIn(List<Action> log, int place) {
+        Action wanted = actions.get(place);
+        long before =
+                actions.subList(0, place).stream().mapToLong(each -> share(each, wanted)).sum();
+        for (int at = 0; at < log.size(); at++) {
+            before -= share(log.get(at), wanted);
+            if (before < 0) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    /// How much of a wanted action another one does: its records for the same producer, else 1 or
+    /// 0.
+    private static long share(Action action, Action wanted) {
+        if (action instanceof Action.Send send && wanted instanceof Action.Send other) {
+            return send.producer().equals(other.producer()) ? send.records() : 0;
+        }
+        return action.equals(wanted) ? 1 : 0;
+    }
+
     /// The actions that have taken effect.
     List<Action> done() {
         return done.stream().sorted().map(actions::get).toList();

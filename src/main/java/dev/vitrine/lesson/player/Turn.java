@@ -8,4 +8,9 @@ import java.util.List;
 ///
 /// @param text what to do, as a sentence
 /// @param actions with the brokers' ids that are known now
-public record Turn(String text, List<Action> actions) {}
+public record Turn(String text, List<Action> actions) {
+    /// The first actions: those that the student can do now. The others have to wait for them.
+    public List<Action> due() {
+        return TurnOrder.due(actions);
+    }
+}

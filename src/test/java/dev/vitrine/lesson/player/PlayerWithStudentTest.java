@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
@@ -415,5 +416,43 @@ final class PlayerWithStudentTest {
                         "show",
                         "shop sends 1 record",
                         "Now it is stored.");
+    }
+
+    private static final String KILL_THEN_SEND =
+            """
+            { "ask": { "question": "How many are stored?", "number": "acknowledged(shop)" },
+              "yourTurn": "Press × on broker 1, then send 2 orders.",
+              "act": [{ "fault": "kill 1" }, { "send": { "producer": "shop", "records": 2 } }],
+              "wait": [{ "until": "acknowledged(shop) >= 2" }],
+              "explain": "They are stored without broker 1." }
+            """;
+
+    /// @param places of the turn's actions that the student does; the lesson does the others
+    private static List<String> killAndSend(int... places) throws InterruptedException {
+        Student student =
+                new Student() {
+                    @Override
+                    public CompletableFuture<Void> onTurn(Turn turn) {
+                        for (int place : places) {
+                            act(turn.actions().get(place));
+                        }
+                        return CompletableFuture.completedFuture(null);
+                    }
+
+                    @Override
+                    public void onVerdict(AnswerResult verdict) {
+                        heard.add("verdict");
+                    }
+                };
+        play(KILL_THEN_SEND, student);
+        return student.heard;
+    }
+
+    @Test
+    void turnInAnotherOrderGetsNoVerdict() throws InterruptedException {
+        String other = "You did this in another order, so the step went differently.";
+        assertThat(killAndSend(1, 0)).doesNotContain("verdict").last().asString().startsWith(other);
+        assertThat(killAndSend(1)).doesNotContain("verdict").last().asString().startsWith(other);
+        assertThat(killAndSend(0, 1)).endsWith("verdict", "They are stored without broker 1.");
     }
 }
