@@ -32,11 +32,14 @@ import java.util.TreeSet;
 ///
 /// ```text
 ///            eager                     cooperative
-///            longest gap 10.1 s        longest gap 0.2 s
+///            2 of 2 partitions stopped 1 of 2 partitions stopped
 ///                 Cleo joins                Finn joins
 /// orders-0   Ann  │ nobody     Ann     Dan  │
 /// orders-1   Ann  │ nobody     Ben     Dan  │          Finn
 /// ```
+///
+/// The heading counts partitions, because the protocol decides which of them stop. Unless a member
+/// is busy, the length of a gap depends on the next heartbeat and on the computer.
 ///
 /// A lesson names the groups.
 public final class GroupComparison implements View {
@@ -96,7 +99,11 @@ public final class GroupComparison implements View {
     }
 
     private static String words(LastChange change) {
-        return change.group().name() + ": " + longestGap(change);
+        return change.group().name() + ": " + stopped(change) + ", " + longestGap(change);
+    }
+
+    private static String stopped(LastChange change) {
+        return say("%s of %s partitions stopped", change.stopped(), change.partitions());
     }
 
     private static String longestGap(LastChange change) {
@@ -202,15 +209,15 @@ public final class GroupComparison implements View {
                     TextStyle.BODY,
                     Ink.MUTED,
                     GROUND);
-            boolean isLong = change.longestGapMs() >= SECOND_MS;
+            boolean isAll = change.stopped() == change.partitions();
             if (change.member() != null) {
-                String gap = longestGap(change);
+                Ink settled = group.state().isRebalancing() ? Ink.TEXT : Ink.GOOD_TEXT;
                 drawing.label(
                         left,
                         top + 27,
-                        drawing.fit(gap, columnWidth, TextStyle.TITLE),
+                        drawing.fit(stopped(change), columnWidth, TextStyle.TITLE),
                         TextStyle.TITLE,
-                        isLong ? Ink.WARNING_TEXT : Ink.GOOD_TEXT,
+                        isAll ? Ink.WARNING_TEXT : settled,
                         GROUND);
             }
             double changeX = Math.round(x(change, left, change.atMs()));
@@ -230,7 +237,7 @@ public final class GroupComparison implements View {
                             "compared-" + group.name(),
                             DrawnElement.Role.GROUP,
                             group.name(),
-                            isLong ? "LONG" : "SHORT",
+                            isAll ? "ALL" : "SOME",
                             words(change),
                             new Box(left, top, columnWidth, bottom - top),
                             new Subject.OfGroup(group.name())));

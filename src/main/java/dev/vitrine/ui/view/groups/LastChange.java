@@ -127,6 +127,22 @@ record LastChange(
                 .orElse(0);
     }
 
+    /// The number of partitions that the group reads.
+    int partitions() {
+        return group.past().open().size();
+    }
+
+    /// How many partitions were taken from their readers since the change, however briefly.
+    int stopped() {
+        int lost =
+                group.past().rebalances().stream()
+                        .filter(each ->
+                                each.isOpen() || each.toMs() > atMs || each.fromMs() >= atMs)
+                        .mapToInt(Rebalance::lost)
+                        .sum();
+        return member == null ? 0 : Math.min(lost, partitions());
+    }
+
     boolean isNew(String memberId) {
         return member != null && joined && member.memberId().equals(memberId);
     }

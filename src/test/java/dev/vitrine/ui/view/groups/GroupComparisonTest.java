@@ -73,4 +73,15 @@ class GroupComparisonTest {
         assertThat(words(draw("eager", List.of("shipping")))).isEmpty();
         assertThat(words(draw("no-group", List.of("billing")))).isEmpty();
     }
+
+    /// Seconds would mislead: a short stop of all partitions would look best.
+    @Test
+    void headingCountsThePartitionsThatStopped() {
+        Drawing eager = draw("eager", List.of("billing"));
+        assertThat(words(eager)).contains("6 of 6 partitions stopped");
+        assertThat(billing(eager).state()).isEqualTo("ALL");
+        Drawing cooperative = draw("cooperative", List.of("billing"));
+        assertThat(words(cooperative)).contains("2 of 6 partitions stopped");
+        assertThat(billing(cooperative).state()).isEqualTo("SOME");
+    }
 }
