@@ -15,6 +15,7 @@ import dev.vitrine.ui.model.RecordRow;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.panel.InspectorPanel;
+import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.Administrator.Setting;
 import dev.vitrine.workload.TransactionCall;
@@ -28,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Runs what the inspector's buttons and fields request.
 ///
-/// @param askWhy shows the causes of the selected item's last change
+/// @param askWhy shows why the selected item waits, or the causes of its last change
 /// @param openWire shows the bytes of the selected item
 record InspectorActions(
         WindowModel model,
@@ -43,6 +44,11 @@ record InspectorActions(
     @Override
     public void why() {
         askWhy.run();
+    }
+
+    @Override
+    public LogPort logs() {
+        return current.new LogAccess();
     }
 
     @Override

@@ -71,7 +71,7 @@ final class SubjectsJourneyTest {
                 "its partition",
                 () ->
                         says("orders-1", "replicas, aligned by offset")
-                                && says("orders-1", "newest committed records")
+                                && says("orders-1", "newest records")
                                 && hasButtons("why"));
     }
 

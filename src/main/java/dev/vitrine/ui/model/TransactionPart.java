@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.SnapshotLimits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,31 @@ public enum TransactionPart {
 
     public boolean isMarker() {
         return this == COMMIT_MARKER || this == ABORT_MARKER;
+    }
+
+    /// Whether consumers with `read_committed` do not get the record, or not yet.
+    public boolean isWithheld() {
+        return this == OPEN || this == ABORTED;
+    }
+
+    /// A word for tables; empty without a transaction.
+    public String word() {
+        return switch (this) {
+            case NONE -> "";
+            case OPEN -> say("open");
+            case COMMITTED -> say("committed");
+            case ABORTED -> say("aborted");
+            case COMMIT_MARKER -> say("commit marker");
+            case ABORT_MARKER -> say("abort marker");
+        };
+    }
+
+    /// Whether a record that has no known transaction may belong to one that the snapshot no longer
+    /// keeps.
+    public static boolean mayBeForgotten(ReplicaView log, long offset) {
+        return log.transactions().size() >= SnapshotLimits.LOG_TRANSACTIONS_MAX
+                && log.transactions().stream()
+                        .allMatch(each -> each.isOpen() || each.firstOffset() > offset);
     }
 
     /// A sentence for tips; empty without a transaction.

@@ -16,9 +16,11 @@ import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.logs.CompactLogsView;
+import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.TransactionCall;
 
+import javafx.application.Platform;
 import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
@@ -71,7 +73,9 @@ public final class InspectorPanel extends VBox {
         /// Pauses or resumes a consumer.
         void pauseClient(String client, boolean paused);
 
-        /// The newest committed records of a partition from its leader's log, newest first.
+        LogPort logs();
+
+        /// The newest records below the high watermark in a partition's leader, newest first.
         /// Completes on the JavaFX thread; the message of a failure is a sentence.
         CompletableFuture<List<RecordRow>> newest(TopicPartition id);
     }
@@ -84,8 +88,7 @@ public final class InspectorPanel extends VBox {
     private final DetailGrid details = new DetailGrid();
     private final ActionButtons buttons;
     private final Label replicasHeading = PanelParts.heading(say("replicas, aligned by offset"));
-    private final DrawingView microscope =
-            new DrawingView(new CompactLogsView(), CompactLogsView.GROUND_INK);
+    private final DrawingView microscope;
     private final FlowPane findings = new FlowPane(6, 6);
     private final SettingsPart settings;
     private final VBox replicas = new VBox(12);
@@ -100,6 +103,10 @@ public final class InspectorPanel extends VBox {
         this.forms = forms;
         buttons = new ActionButtons(model, actions, forms, "inspector");
         records = new RecordsPart(actions::newest);
+        microscope =
+                new DrawingView(
+                        new CompactLogsView(actions.logs(), this::redrawLogs),
+                        CompactLogsView.GROUND_INK);
         settings = new SettingsPart(actions);
         findings.setId("findings");
         setId("inspector");
@@ -129,6 +136,11 @@ public final class InspectorPanel extends VBox {
         VBox.setVgrow(scroll, Priority.ALWAYS);
         getChildren().setAll(kind, scroll);
         model.inspectionProperty().subscribe(this::show);
+    }
+
+    /// Later, because records may arrive during a drawing.
+    private void redrawLogs() {
+        Platform.runLater(microscope::redraw);
     }
 
     public void setTheme(Theme theme) {

@@ -5,9 +5,11 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Table;
 import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.animation.Animation;
@@ -41,6 +43,9 @@ final class RecordsPart extends VBox {
     private final PauseTransition rest = new PauseTransition(REREAD);
     private long highWatermark;
 
+    /// The leader's log; null when there is none.
+    private @Nullable ReplicaView log;
+
     /// The high watermark of the last read.
     private long readTo = -1;
 
@@ -70,6 +75,7 @@ final class RecordsPart extends VBox {
         }
         if (view != null) {
             highWatermark = view.highWatermark();
+            log = view.log(view.leader());
             readNews();
         }
     }
@@ -125,18 +131,24 @@ final class RecordsPart extends VBox {
         } else {
             table.show(
                     Table.of(
-                            say("newest committed records"),
+                            say("newest records"),
                             List.of("#" + say("offset"), "#ep", say("key"), say("value")),
-                            rows.stream().map(RecordsPart::cells).toList()));
+                            rows.stream().map(this::cells).toList()));
             getChildren().setAll(table, again);
         }
     }
 
-    private static List<String> cells(RecordRow row) {
+    /// A marker has no key or value to read. A record that is not committed says so before its
+    /// value.
+    private List<String> cells(RecordRow row) {
+        TransactionPart part = log == null ? TransactionPart.NONE : TransactionPart.of(log, row);
+        String note = "(" + part.word() + ")";
         return List.of(
                 NumberFormats.grouped(row.offset()),
                 row.leaderEpoch() < 0 ? "–" : Integer.toString(row.leaderEpoch()),
-                row.key(),
-                row.value());
+                part.isMarker() ? "" : row.key(),
+                part.isMarker()
+                        ? note
+                        : part.isWithheld() ? note + " " + row.value() : row.value());
     }
 }

@@ -47,6 +47,7 @@ final class CardRows {
     private final List<ReplicaShape> replicaShapes;
     private final RowMeasures measures;
     private final LogStripDrawing lanes;
+    private final RecordContents contents;
     private final LogBarDrawing bars;
     private final RecordRows records;
     private final Map<Integer, List<PartitionView>> orderedOn = new LinkedHashMap<>();
@@ -68,7 +69,8 @@ final class CardRows {
         this.highlight = highlight;
         this.replicaShapes = replicaShapes;
         this.measures = RowMeasures.of(drawing::width, content, geometry);
-        this.lanes = new LogStripDrawing(drawing, palette, content, wanted);
+        this.lanes = new LogStripDrawing(drawing, palette, content, contents, wanted);
+        this.contents = contents;
         this.bars = new LogBarDrawing(drawing, palette, content.nowMs());
         this.records = new RecordRows(drawing, palette, content, geometry, contents, wanted);
     }
@@ -231,6 +233,10 @@ final class CardRows {
         if (asBar) {
             bars.draw(lane);
         } else {
+            if (!log.transactions().isEmpty()) {
+                // Only a record says to which transaction it belongs.
+                contents.want(partition, log, node.isUp(), window.from(), window.to());
+            }
             lanes.draw(lane);
             if (partition.isOffline() && node.isUp() && log.lost().isEmpty()) {
                 noLeader(lane, log, y);

@@ -13,6 +13,7 @@ import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
@@ -46,11 +47,17 @@ final class LogStripDrawing {
     private final Palette palette;
     private final StageOptions options;
     private final long nowMs;
+    private final RecordContents contents;
     private final RecordHighlight wanted;
 
     /// @param wanted records that the user asked to see
     LogStripDrawing(
-            DrawingBuilder drawing, Palette palette, StageContent content, RecordHighlight wanted) {
+            DrawingBuilder drawing,
+            Palette palette,
+            StageContent content,
+            RecordContents contents,
+            RecordHighlight wanted) {
+        this.contents = contents;
         this.drawing = drawing;
         this.palette = palette;
         this.options = content.options();
@@ -152,6 +159,7 @@ final class LogStripDrawing {
             cells(lane, from, to, look);
             from = to;
         }
+        transactions(lane, shownEnd);
         ghosts(lane);
         if (lane.role() != ReplicaRole.GONE) {
             if (options.explains(Term.LEADER_EPOCH)) {
@@ -165,6 +173,21 @@ final class LogStripDrawing {
             long to = Math.min(range.to(), window.to());
             for (long offset = Math.max(range.from(), window.from()); offset < to; offset++) {
                 wanted(lane, offset);
+            }
+        }
+    }
+
+    private void transactions(Lane lane, long shownEnd) {
+        ReplicaView log = lane.log();
+        if (log.transactions().isEmpty()) {
+            return;
+        }
+        TransactionCells cells = new TransactionCells(drawing);
+        long first = Math.max(lane.window().from(), log.logStartOffset());
+        for (long offset = first; offset < shownEnd; offset++) {
+            if (look(lane, offset) == Shape.Look.SOLID && !isFaded(lane, offset)) {
+                TransactionPart part = TransactionPart.of(log, contents.row(log, offset));
+                cells.drawSmall(lane, offset, part, tint(lane, Shape.Look.SOLID));
             }
         }
     }

@@ -58,6 +58,32 @@ final class TransactionCells {
         }
     }
 
+    /// Draws over a cell without a text, with the looks of the view *Logs*.
+    ///
+    /// @param tint of the cell
+    void drawSmall(LogStripDrawing.Lane lane, long offset, TransactionPart part, Tint tint) {
+        if (!part.isWithheld() && !part.isMarker()) {
+            return;
+        }
+        Box cell = new Box(lane.x(offset), lane.box().y(), lane.cellWidth(), lane.box().height());
+        drawing.add(new Shape.Plate(cell, 0, lane.on(), null, 0, Shape.Dash.SOLID));
+        if (part.isMarker()) {
+            MarkerSign.draw(drawing, cell, part == TransactionPart.COMMIT_MARKER, lane.on());
+            lane.signs().add(MARKER);
+            return;
+        }
+        boolean isOpen = part == TransactionPart.OPEN;
+        drawing.add(
+                new Shape.Cells(
+                        cell,
+                        lane.cellPitch(),
+                        1,
+                        isOpen ? Shape.Look.BARRED : Shape.Look.HATCHED,
+                        isOpen ? tint : Tint.of(Ink.DANGER),
+                        lane.on()));
+        lane.signs().add(isOpen ? OPEN : ABORTED);
+    }
+
     /// Draws where an open transaction holds back the consumers with `read_committed`.
     void lastStableOffset(RecordLane lane) {
         long stable = lane.log().lastStableOffset();

@@ -41,7 +41,8 @@ record RecordFateStyle(Look look, Tint tint, String text, String meaning) {
                     new RecordFateStyle(
                             Look.SOLID,
                             Tint.mix(Ink.HUE_2, PALE, ground),
-                            say("committed"),
+                            // Not "committed": its transaction may still be open.
+                            say("stored"),
                             say(
                                     "below the high watermark, not read by Vitrine's own consumers"
                                             + " yet"));

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -31,8 +32,19 @@ public final class CompactLogsView implements DrawingSource {
 
     private static final Tint GROUND = Tint.of(GROUND_INK);
 
-    private final LogReadCache nothing = new LogReadCache(LogPort.NONE, () -> 0);
+    private final LogReadCache cache;
     private final RecordFateText fates = new RecordFateText(LogPort.NONE, ZoneOffset.UTC);
+
+    /// Without the records: it cannot show their transactions.
+    public CompactLogsView() {
+        this(LogPort.NONE, () -> {});
+    }
+
+    /// @param redraw called when records have arrived
+    public CompactLogsView(LogPort port, Runnable redraw) {
+        cache = new LogReadCache(port, System::nanoTime);
+        cache.onChange(redraw);
+    }
 
     @Override
     public String id() {
@@ -64,13 +76,20 @@ public final class CompactLogsView implements DrawingSource {
         int columns = Math.clamp((int) ((input.width() - NAME_WIDTH) / PITCH), 1, COLUMNS_MAX);
         long from = Math.max(comparison.start(), comparison.end() + 1 - columns);
         OffsetWindow window = new OffsetWindow(NAME_WIDTH, PITCH, from, columns);
+        cache.turnTo(partition.id());
+        for (ReplicaComparison.Row row : comparison.rows()) {
+            // Only a record says to which transaction it belongs.
+            if (row.log() instanceof ReplicaView log && !log.transactions().isEmpty()) {
+                cache.want(log, row.up(), window.from(), window.to());
+            }
+        }
         double y =
                 new LogsDrawing(
                                 drawing,
                                 input,
                                 comparison,
                                 window,
-                                nothing,
+                                cache,
                                 fates,
                                 0,
                                 CELL,

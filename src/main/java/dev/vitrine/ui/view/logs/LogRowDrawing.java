@@ -251,7 +251,12 @@ final class LogRowDrawing {
     private String tip(Row row, ReplicaView log, long offset, @Nullable RecordRow record) {
         String what =
                 switch (state(row, offset)) {
-                    case COMMITTED -> say("committed: on all in-sync replicas");
+                    // In a log with transactions the word would say how one has ended.
+                    case COMMITTED ->
+                            say(
+                                    log.transactions().isEmpty()
+                                            ? "committed: on all in-sync replicas"
+                                            : "on all in-sync replicas");
                     case UNCOMMITTED -> say("not committed yet: not on all in-sync replicas");
                     case DIVERGED -> say("not in the leader's log, will be cut off");
                     case LOST -> say("acknowledged, LOST: not in the leader's log");

@@ -104,7 +104,7 @@ public final class LogsView implements View {
                         tool(
                                 "high-watermark",
                                 say("High watermark"),
-                                say("Go to the end of the committed records"),
+                                say("Go to the high watermark"),
                                 this::toHighWatermark),
                         tool(
                                 "end",

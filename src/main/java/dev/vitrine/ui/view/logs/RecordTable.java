@@ -10,6 +10,7 @@ import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.LogReadCache.Reading;
@@ -165,7 +166,7 @@ record RecordTable(
         cell(columns.keyX(), centre, columns.key, record.key(), Ink.TEXT, on);
         String value = record.control() == null ? record.value() : say("(control record)");
         cell(columns.valueX(), centre, columns.value, value, Ink.TEXT, on);
-        String fate = fate(state, record);
+        String fate = fate(row.log(), state, record);
         cell(columns.fateX(), centre, columns.fate, fate, ink(state), on);
         drawing.add(
                 new DrawnElement(
@@ -194,8 +195,17 @@ record RecordTable(
         };
     }
 
-    private String fate(State state, RecordRow record) {
+    private String fate(@Nullable ReplicaView log, State state, RecordRow record) {
         String known = fates.inBrief(record);
+        if (log != null && state == State.COMMITTED) {
+            TransactionPart part = TransactionPart.of(log, record);
+            if (part.isWithheld() || part.isMarker()) {
+                return part.word();
+            }
+            if (known.isEmpty() && TransactionPart.mayBeForgotten(log, record.offset())) {
+                return say("on all in-sync replicas");
+            }
+        }
         return switch (state) {
             case COMMITTED -> known.isEmpty() ? say("committed") : known;
             case UNCOMMITTED ->
