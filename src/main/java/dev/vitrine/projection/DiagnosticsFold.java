@@ -63,12 +63,14 @@ final class DiagnosticsFold implements Copyable {
                         causes.view(),
                         checks.view(),
                         metrics.view(controller, nowMs),
-                        incidents.view());
+                        incidents.view(),
+                        causes.obstacles());
         if (now.quorum() != view.quorum()
                 || now.changes() != view.changes()
                 || now.checks() != view.checks()
                 || now.metrics() != view.metrics()
-                || now.incidents() != view.incidents()) {
+                || now.incidents() != view.incidents()
+                || now.obstacles() != view.obstacles()) {
             view = now;
         }
         return view;

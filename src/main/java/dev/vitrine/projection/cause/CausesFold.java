@@ -4,6 +4,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Copyable;
+import dev.vitrine.projection.snapshot.Obstacles;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.TopicsFold;
@@ -27,15 +28,21 @@ public final class CausesFold implements Copyable {
     private final GroupCauses groups = new GroupCauses(changes);
     private final TransactionCauses transactions = new TransactionCauses(changes);
     private final ErrorCauses errors;
+    private final ObstaclesFold obstacles;
 
     public CausesFold(SettingsFold settings) {
         this.settings = settings;
         this.metadata = new MetadataCauses(changes, settings);
         this.errors = new ErrorCauses(changes, settings, metadata);
+        this.obstacles = new ObstaclesFold(settings);
     }
 
     public List<ClusterChange> view() {
         return changes.view();
+    }
+
+    public Obstacles obstacles() {
+        return obstacles.view();
     }
 
     /// The newest change of that key, [ClusterChange#UNKNOWN] when there is none.
@@ -60,8 +67,12 @@ public final class CausesFold implements Copyable {
             case Event.NodeEnded e -> {
                 nodes.ended(e);
                 metadata.nodeEnded(e.node());
+                obstacles.nodeEnded(e.node());
             }
-            case Event.FaultInjected e -> nodes.fault(e);
+            case Event.FaultInjected e -> {
+                obstacles.fault(e, changes.nextSeq());
+                nodes.fault(e);
+            }
             case Event.ClientStarted e -> nodes.clientStarted(e);
             case Event.ConsumerStopping e -> nodes.consumerStopping(e);
             case Event.ClientStopped e -> nodes.clientStopped(e);
@@ -89,11 +100,20 @@ public final class CausesFold implements Copyable {
             case Event.GroupMemberLeft e -> groups.left(e);
             case Event.GroupMemberRejoined e -> groups.rejoined(e);
             case Event.GroupTopicChanged e -> groups.topicChanged(e);
-            case Event.GroupChanged e -> groups.changed(e);
+            case Event.GroupChanged e -> {
+                groups.changed(e);
+                obstacles.groupChanged(e);
+            }
             case Event.GroupDeleted e -> groups.deleted(e);
-            case Event.RequestReceived e -> errors.received(e);
+            case Event.RequestReceived e -> {
+                errors.received(e);
+                obstacles.received(e);
+            }
             case Event.ClientDisconnected e -> errors.disconnected(e);
-            case Event.ResponseSent e -> errors.answered(e);
+            case Event.ResponseSent e -> {
+                errors.answered(e);
+                obstacles.answered(e);
+            }
             default -> {}
         }
     }

@@ -13,9 +13,16 @@ public record Diagnostics(
         List<ClusterChange> changes,
         List<InvariantResult> checks,
         Metrics metrics,
-        List<Incident> incidents) {
+        List<Incident> incidents,
+        Obstacles obstacles) {
     public static final Diagnostics EMPTY =
-            new Diagnostics(QuorumStatus.EMPTY, List.of(), List.of(), Metrics.EMPTY, List.of());
+            new Diagnostics(
+                    QuorumStatus.EMPTY,
+                    List.of(),
+                    List.of(),
+                    Metrics.EMPTY,
+                    List.of(),
+                    Obstacles.NONE);
 
     /// How many invariants are violated.
     public long violated() {

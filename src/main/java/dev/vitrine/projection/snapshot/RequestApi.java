@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 public enum RequestApi {
     PRODUCE,
     FETCH,
+    METADATA,
+    ALTER_PARTITION,
     SHARE_FETCH,
     LIST_OFFSETS,
     OFFSET_FOR_LEADER_EPOCH,

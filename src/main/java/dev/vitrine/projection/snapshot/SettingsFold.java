@@ -40,7 +40,11 @@ public final class SettingsFold implements Copyable {
 
     public String ofTopic(String topic, String name, String kafkasDefault) {
         String own = find("topic " + topic, name);
-        String broker = own == null ? find("all brokers", name) : own;
+        return own == null ? ofBrokers(name, kafkasDefault) : own;
+    }
+
+    public String ofBrokers(String name, String kafkasDefault) {
+        String broker = find("all brokers", name);
         return broker == null ? started.getOrDefault(name, kafkasDefault) : broker;
     }
 
@@ -51,7 +55,11 @@ public final class SettingsFold implements Copyable {
 
     /// An in-sync set cannot be asked to have more members than there are replicas.
     public int minInSync(String topic, int replicas) {
-        String value = ofTopic(topic, MIN_INSYNC_REPLICAS, "1");
+        return minInSyncOf(ofTopic(topic, MIN_INSYNC_REPLICAS, "1"), replicas);
+    }
+
+    /// As [#minInSync], for a value of the setting.
+    public static int minInSyncOf(String value, int replicas) {
         try {
             return Math.min(Integer.parseInt(value), replicas);
         } catch (NumberFormatException e) {

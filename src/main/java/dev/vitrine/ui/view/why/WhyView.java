@@ -31,8 +31,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Explains the last change of the selection: the chain of causes back to the first one, and below
-/// it other known causes. The end of each chain says why it ends there.
+/// Says why the selection waits, from the present state ([Waits]). If it does not wait, explains
+/// its last change: the chain of causes back to the first one, and below it other known causes. The
+/// end of each chain says why it ends there.
 ///
 /// While nothing is selected it explains the newest open incident of a group, else the last
 /// election.
@@ -44,6 +45,8 @@ public final class WhyView implements View {
     private static final double SPINE = 22;
     private static final double TIME = 96;
     private static final double DOT = 4.5;
+    private static final double WAIT_ROW = 24;
+    private static final double INDENT = 16;
 
     /// The line that was asked about last; null for the last change of the selection.
     private @Nullable ActivityLine line;
@@ -53,6 +56,11 @@ public final class WhyView implements View {
     private @Nullable CauseChain chain;
     private List<ClusterChange> seen = List.of();
     private Runnable redraw = () -> {};
+
+    /// Why [#asked] waits, or that it does not; empty when the question is about a change.
+    private List<WaitLine> waits = List.of();
+
+    private @Nullable Snapshot waitsOf;
 
     /// The last links of chains that have earlier causes, by their ids.
     private final Map<String, ClusterChange> longer = new HashMap<>();
@@ -69,7 +77,7 @@ public final class WhyView implements View {
 
     @Override
     public String purpose() {
-        return say("What caused a change, step by step, and which setting mattered");
+        return say("Why something waits or has changed, step by step, and which setting matters");
     }
 
     @Override
@@ -79,12 +87,15 @@ public final class WhyView implements View {
 
     @Override
     public String describe(Snapshot snapshot) {
-        CauseChain now = chain;
-        if (now == null) {
+        CauseChain now = shownChain();
+        if (now == null && waits.isEmpty()) {
             return say("Why? Select something that changed");
         }
         StringBuilder words = new StringBuilder(say("Why?"));
-        for (Chain each : chains(now)) {
+        for (WaitLine each : waits) {
+            words.append(' ').append(each.text()).append(each.text().endsWith(".") ? "" : ".");
+        }
+        for (Chain each : now == null ? List.<Chain>of() : chains(now)) {
             String before = each.first.isEmpty() ? " " : say(" And because ");
             for (ClusterChange link : each.links) {
                 words.append(before).append(sentence(link)).append('.');
@@ -113,26 +124,27 @@ public final class WhyView implements View {
     public void ask(ActivityLine line) {
         this.line = line;
         askedSeq = ClusterChange.UNKNOWN;
-        asked = null;
-        chain = null;
-        redraw.run();
+        askAnew();
     }
 
     /// Explains a change, given by its number.
     public void ask(long happening) {
         askedSeq = happening;
         line = null;
-        asked = null;
-        chain = null;
-        redraw.run();
+        askAnew();
     }
 
-    /// Explains the last change of the selection.
+    /// Explains why the selection waits, or its last change.
     public void askOfSelection() {
         line = null;
         askedSeq = ClusterChange.UNKNOWN;
+        askAnew();
+    }
+
+    private void askAnew() {
         asked = null;
         chain = null;
+        waits = List.of();
         redraw.run();
     }
 
@@ -140,14 +152,22 @@ public final class WhyView implements View {
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         TextCanvas canvas = new TextCanvas(input, measure);
         follow(input.snapshot().diagnostics(), input.selection());
-        CauseChain now = chain;
-        if (now == null) {
-            canvas.middle(emptyText(input.selection()));
-            return canvas.drawing.drawing(input.width(), input.height());
-        }
+        followWaits(input.snapshot());
         longer.clear();
-        List<Double> rows = new ArrayList<>();
         double y = TOP;
+        for (int i = 0; i < waits.size(); i++) {
+            waitLine(canvas, i, y);
+            y += WAIT_ROW;
+        }
+        CauseChain now = shownChain();
+        if (now == null) {
+            if (waits.isEmpty()) {
+                canvas.middle(emptyText(input.selection()));
+            }
+            return canvas.drawing.drawing(input.width(), Math.max(input.height(), y - 9));
+        }
+        y += waits.isEmpty() ? 0 : ROW - WAIT_ROW;
+        List<Double> rows = new ArrayList<>();
         for (Chain each : chains(now)) {
             spine(canvas, y, y + ROW * each.links.size() - 8);
             if (each.of >= 0) {
@@ -165,6 +185,64 @@ public final class WhyView implements View {
             y += ROW - 6;
         }
         return canvas.drawing.drawing(input.width(), Math.max(input.height(), y - 9));
+    }
+
+    private void followWaits(Snapshot snapshot) {
+        Subject subject = asked;
+        if (subject == null || line != null || askedSeq >= 0) {
+            waits = List.of();
+        } else if (waits.isEmpty() || snapshot != waitsOf) {
+            waits = WaitLine.of(snapshot, subject);
+        }
+        waitsOf = snapshot;
+    }
+
+    /// Below the reasons of a wait, the last change would read like one of them. Only an error that
+    /// a client got belongs there. That a running client has started explains nothing.
+    private @Nullable CauseChain shownChain() {
+        CauseChain now = chain;
+        if (now == null || waits.isEmpty()) {
+            return now;
+        }
+        ClusterChange.Kind kind = now.links().getFirst().kind();
+        boolean isShown =
+                switch (kind) {
+                    case ERROR -> true;
+                    case CLIENT -> false;
+                    // A group that only has nothing to read still explains its last rebalance.
+                    case GROUP, MEMBER -> waits.stream().allMatch(each -> each.depth() <= 1);
+                    default -> waits.size() == 1;
+                };
+        return isShown ? now : null;
+    }
+
+    private void waitLine(TextCanvas canvas, int row, double y) {
+        WaitLine shown = waits.get(row);
+        double x = TextCanvas.MARGIN;
+        Subject subject = TextCanvas.selectable(shown.about());
+        Box box = new Box(x - 4, y - WAIT_ROW / 2, canvas.input.width() - 2 * x + 8, WAIT_ROW);
+        canvas.mark(box, subject);
+        canvas.text(x + SPINE + 6, y, TIME - 8, shown.time(), TextStyle.SMALL, Ink.MUTED);
+        double dot = x + SPINE + 6 + TIME + DOT + shown.depth() * INDENT;
+        if (shown.effect() >= 0) {
+            double from = y - (row - shown.effect()) * WAIT_ROW + DOT + 3;
+            Tint tint = Tint.of(Ink.FAINT);
+            canvas.drawing.add(new Shape.Line(dot - INDENT, from, dot - INDENT, y, 1, tint));
+            canvas.drawing.add(new Shape.Line(dot - INDENT, y, dot, y, 1, tint));
+        }
+        Ink ink = shown.depth() == 0 ? Ink.ACCENT : shown.isRoot() ? Ink.WARNING : Ink.FAINT;
+        canvas.drawing.add(new Shape.Dot(dot, y, DOT, Tint.of(ink), TextCanvas.GROUND, DOT + 3));
+        TextStyle style = shown.depth() == 0 ? TextStyle.STRONG : TextStyle.BODY;
+        words(canvas, dot + DOT + 8, y, shown.text(), style, shown.reason(), shown.setting());
+        String more = (shown.reason() + " " + shown.setting()).strip();
+        canvas.fact(
+                "wait-" + row,
+                DrawnElement.Role.NOTE,
+                shown.text(),
+                shown.isRoot() ? "ROOT" : shown.depth() == 0 ? "STATE" : "CAUSE",
+                shown.text() + (more.isEmpty() ? "" : ": " + more) + "\n" + shown.time(),
+                box,
+                subject);
     }
 
     private static void spine(TextCanvas canvas, double top, double bottom) {
@@ -202,11 +280,12 @@ public final class WhyView implements View {
             line = null;
             askedSeq = ClusterChange.UNKNOWN;
             chain = null;
+            waits = List.of();
         }
         if (chain != null && happenings == seen) {
             return;
         }
-        boolean fresh = chain == null;
+        boolean fresh = chain == null && waits.isEmpty();
         seen = happenings;
         ActivityLine askedLine = line;
         if (askedLine != null) {
@@ -253,11 +332,12 @@ public final class WhyView implements View {
     }
 
     private boolean isInChain(Subject subject) {
-        CauseChain now = chain;
-        return now != null
-                && chains(now).stream()
-                        .flatMap(each -> each.links.stream())
-                        .anyMatch(link -> link.about().equals(subject));
+        CauseChain now = shownChain();
+        return waits.stream().anyMatch(each -> each.about().equals(subject))
+                || (now != null
+                        && chains(now).stream()
+                                .flatMap(each -> each.links.stream())
+                                .anyMatch(link -> link.about().equals(subject)));
     }
 
     private String emptyText(@Nullable Subject selection) {
@@ -284,37 +364,16 @@ public final class WhyView implements View {
                 new Shape.Dot(x + SPINE / 2, y, DOT, Tint.of(ink), TextCanvas.GROUND, DOT + 3));
         String time = time(why, link);
         canvas.text(x + SPINE + 6, y, TIME - 8, time, TextStyle.SMALL, Ink.MUTED);
-        double left = x + SPINE + 6 + TIME;
-        double right = canvas.input.width() - x;
-        double setting =
-                link.setting().isEmpty()
-                        ? 0
-                        : Math.min(
-                                canvas.drawing.width(link.setting(), TextStyle.MONO) + 18,
-                                (right - left) / 2);
         String words = (index == 0 ? of.first : say("because ")) + Texts.sentence(link.text());
-        double end =
-                canvas.text(
-                        left,
-                        y,
-                        right - left - setting - 8,
-                        words,
-                        row == 0 ? TextStyle.STRONG : TextStyle.BODY,
-                        Ink.TEXT);
-        String reason = Texts.sentence(link.why());
-        if (!reason.isEmpty()) {
-            end =
-                    canvas.text(
-                            end + 10,
-                            y,
-                            right - end - 10 - setting - 8,
-                            reason,
-                            TextStyle.SMALL,
-                            Ink.MUTED);
-        }
-        if (setting > 0) {
-            chip(canvas, link.setting(), Math.max(end + 10, left), y, setting);
-        }
+        TextStyle style = row == 0 ? TextStyle.STRONG : TextStyle.BODY;
+        words(
+                canvas,
+                x + SPINE + 6 + TIME,
+                y,
+                words,
+                style,
+                Texts.sentence(link.why()),
+                link.setting());
         canvas.fact(
                 "why-" + row,
                 DrawnElement.Role.NOTE,
@@ -323,6 +382,37 @@ public final class WhyView implements View {
                 sentence(link) + (time.isEmpty() ? "" : "\n" + time),
                 box,
                 subject);
+    }
+
+    private static void words(
+            TextCanvas canvas,
+            double left,
+            double y,
+            String words,
+            TextStyle style,
+            String reason,
+            String setting) {
+        double right = canvas.input.width() - TextCanvas.MARGIN;
+        double chip =
+                setting.isEmpty()
+                        ? 0
+                        : Math.min(
+                                canvas.drawing.width(setting, TextStyle.MONO) + 18,
+                                (right - left) / 2);
+        double end = canvas.text(left, y, right - left - chip - 8, words, style, Ink.TEXT);
+        if (!reason.isEmpty()) {
+            end =
+                    canvas.text(
+                            end + 10,
+                            y,
+                            right - end - 10 - chip - 8,
+                            reason,
+                            TextStyle.SMALL,
+                            Ink.MUTED);
+        }
+        if (chip > 0) {
+            chip(canvas, setting, Math.max(end + 10, left), y, chip);
+        }
     }
 
     private static void chip(TextCanvas canvas, String setting, double x, double y, double width) {

@@ -1,0 +1,24 @@
+package dev.vitrine.projection.snapshot;
+
+import dev.vitrine.fault.Fault;
+
+import java.util.List;
+import java.util.Map;
+
+/// What explains a wait, and the rest of a snapshot does not show.
+///
+/// @param linkFaults the cuts, holds, delays and drops in effect, oldest first
+/// @param joining the clients whose JoinGroup request has no answer yet, each with the node that
+///   took it; at most [SnapshotLimits#CLIENTS_MAX]
+/// @param minInSync `min.insync.replicas` of the topics that have no value of their own
+public record Obstacles(
+        List<LinkFault> linkFaults, Map<String, Integer> joining, String minInSync) {
+    public static final Obstacles NONE = new Obstacles(List.of(), Map.of(), "1");
+
+    /// @param change the number of the [ClusterChange] that began it
+    public record LinkFault(Fault.OfLinks fault, long change) {}
+
+    public boolean isJoining(String client, int coordinator) {
+        return Integer.valueOf(coordinator).equals(joining.get(client));
+    }
+}

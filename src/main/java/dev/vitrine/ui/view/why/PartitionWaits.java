@@ -1,0 +1,298 @@
+package dev.vitrine.ui.view.why;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event.LogTransaction;
+import dev.vitrine.event.TransactionState;
+import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.projection.snapshot.ClusterChange.Kind;
+import dev.vitrine.projection.snapshot.OffsetsTopic;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.SettingsFold;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.TopicsFold;
+import dev.vitrine.projection.snapshot.TransactionView;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.view.why.Wait.State;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Why writing to a partition or reading from it waits at one moment. The texts leave out the
+/// partition's name; [#ofEach] adds it.
+record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
+    static final String TRANSACTIONAL_ID = "transactional.id";
+
+    private static final String BROKER_SESSION = "broker.session.timeout.ms";
+    private static final Subject CLUSTER = new Subject.OfCluster();
+
+    /// Partitions that a line names; it counts the others.
+    private static final int NAMES_MAX = 3;
+
+    /// The reasons of several partitions. Those with the same reason share a line.
+    static List<Wait> ofEach(
+            List<PartitionView> partitions, Function<PartitionView, List<State>> reasons) {
+        Map<State, List<PartitionView>> sharing = new LinkedHashMap<>();
+        for (PartitionView partition : partitions) {
+            for (State reason : reasons.apply(partition)) {
+                sharing.computeIfAbsent(reason, _ -> new ArrayList<>()).add(partition);
+            }
+        }
+        List<Wait> lines = new ArrayList<>();
+        sharing.forEach((reason, those) ->
+                lines.add(
+                        new State(
+                                names(those) + ": " + reason.text(),
+                                reason.setting(),
+                                subject(those.getFirst()),
+                                reason.causes())));
+        return lines;
+    }
+
+    private static String names(List<PartitionView> partitions) {
+        int more = partitions.size() - NAMES_MAX;
+        return partitions.stream()
+                .limit(NAMES_MAX)
+                .map(each -> each.id().toString())
+                .collect(Collectors.joining(", ", "", more > 0 ? " (+" + more + ")" : ""));
+    }
+
+    private static Subject subject(PartitionView partition) {
+        return new Subject.OfPartition(partition.id().topic(), partition.id().partition());
+    }
+
+    static State reason(String text, String setting, List<Wait> causes) {
+        return new State(text, setting, CLUSTER, causes);
+    }
+
+    /// Why a record with acks=all is not acknowledged.
+    List<State> ofWriting(PartitionView partition) {
+        List<State> leader = ofLeader(partition);
+        return leader.isEmpty() ? ofReplicas(partition) : leader;
+    }
+
+    // ---- the leader ----------------------------------------------------------------------------
+
+    /// Why no broker answers for the partition.
+    List<State> ofLeader(PartitionView partition) {
+        if (partition.isOffline()) {
+            return List.of(reason(say("there is no leader"), "", whyOffline(partition)));
+        }
+        int leader = partition.leader();
+        if (nodes.works(leader)) {
+            return List.of();
+        }
+        List<Wait> causes = new ArrayList<>(nodes.stalled(leader));
+        List<Wait> noController = nodes.noController();
+        if (!noController.isEmpty()) {
+            causes.add(reason(say("no controller can choose another leader"), "", noController));
+        } else if (candidates(partition).stream().anyMatch(nodes::works)) {
+            causes.add(
+                    reason(
+                            say("the controller has not chosen another leader yet"),
+                            BROKER_SESSION,
+                            List.of()));
+        }
+        String text =
+                say(
+                        nodes.isPaused(leader)
+                                ? "the leader, broker %s, is paused"
+                                : "the leader, broker %s, is not running",
+                        leader);
+        return List.of(reason(text, "", causes));
+    }
+
+    /// The replicas that have all committed records.
+    private static List<Integer> candidates(PartitionView partition) {
+        return partition.replicas().stream()
+                .filter(each -> partition.isr().contains(each) || partition.elr().contains(each))
+                .toList();
+    }
+
+    private List<Wait> whyOffline(PartitionView partition) {
+        List<Integer> candidates = candidates(partition);
+        List<Wait> causes = new ArrayList<>();
+        for (int replica : candidates.isEmpty() ? partition.replicas() : candidates) {
+            causes.addAll(
+                    nodes.works(replica) ? nodes.noControllerFor(replica) : nodes.stalled(replica));
+        }
+        if (causes.isEmpty()) {
+            return nodes.last(Kind.LEADER, subject(partition));
+        }
+        if (partition.replicas().stream()
+                .anyMatch(each -> nodes.works(each) && !candidates.contains(each))) {
+            causes.add(
+                    reason(
+                            say("the other replicas may lack records, so they may not lead"),
+                            "unclean.leader.election.enable",
+                            List.of()));
+        }
+        return causes.stream().distinct().toList();
+    }
+
+    // ---- the followers -------------------------------------------------------------------------
+
+    /// Why the high watermark of a partition with a working leader cannot move.
+    List<State> ofReplicas(PartitionView partition) {
+        List<State> reasons = new ArrayList<>();
+        int needed = minInSync(partition);
+        if (partition.isr().size() < needed) {
+            reasons.add(
+                    reason(
+                            say(
+                                    "too few replicas are in sync, %s of the %s needed",
+                                    partition.isr().size(), needed),
+                            SettingsFold.MIN_INSYNC_REPLICAS,
+                            whyOutOfSync(partition)));
+        }
+        for (int follower : partition.isr()) {
+            List<Wait> causes = new ArrayList<>(notCopying(partition, follower));
+            if (!causes.isEmpty()) {
+                causes.add(whyStillInSync(partition, follower));
+                reasons.add(
+                        reason(
+                                say("broker %s is in the ISR, but does not copy", follower),
+                                "",
+                                causes));
+            }
+        }
+        return reasons;
+    }
+
+    private int minInSync(PartitionView partition) {
+        TopicView topic = snapshot.topic(partition.id().topic());
+        String own = topic == null ? null : topic.configs().get(SettingsFold.MIN_INSYNC_REPLICAS);
+        return SettingsFold.minInSyncOf(
+                own == null ? snapshot.diagnostics().obstacles().minInSync() : own,
+                partition.replicas().size());
+    }
+
+    private List<Wait> notCopying(PartitionView partition, int follower) {
+        return nodes.works(follower)
+                ? nodes.blocked(LinkEnd.of(follower), partition.leader(), RequestApi.FETCH)
+                : nodes.stalled(follower);
+    }
+
+    private Wait whyStillInSync(PartitionView partition, int follower) {
+        List<Wait> noController = nodes.noControllerFor(partition.leader());
+        return noController.isEmpty()
+                ? reason(
+                        say("it leaves the ISR only after a timeout"),
+                        nodes.works(follower) ? "replica.lag.time.max.ms" : BROKER_SESSION,
+                        List.of())
+                : reason(say("no controller can change the ISR"), "", noController);
+    }
+
+    private List<Wait> whyOutOfSync(PartitionView partition) {
+        List<Wait> causes = new ArrayList<>();
+        for (int replica : partition.replicas()) {
+            if (partition.isr().contains(replica)) {
+                continue;
+            }
+            List<Wait> stopped = notCopying(partition, replica);
+            causes.addAll(stopped);
+            if (stopped.isEmpty()) {
+                causes.add(
+                        State.of(
+                                say("broker %s is not back in the ISR yet", replica),
+                                new Subject.OfNode(replica),
+                                nodes.noControllerFor(partition.leader())));
+            }
+        }
+        return causes.stream().distinct().toList();
+    }
+
+    // ---- coordinators and transactions ---------------------------------------------------------
+
+    /// The partition whose leader coordinates a group or a transactional id; null before its
+    /// internal topic is there.
+    @Nullable PartitionView coordinating(String topic, String key) {
+        TopicView internal = snapshot.topic(topic);
+        return internal == null || internal.partitions().isEmpty()
+                ? null
+                : snapshot.partition(
+                        topic, OffsetsTopic.partitionOf(key, internal.partitions().size()));
+    }
+
+    /// Why the coordinator of a group or of a transactional id can store nothing.
+    List<Wait> ofCoordinator(String topic, String key) {
+        PartitionView partition = coordinating(topic, key);
+        if (partition != null) {
+            return ofEach(List.of(partition), this::ofWriting);
+        }
+        String why = snapshot.missingTopics().get(topic);
+        return why == null
+                ? List.of()
+                : List.of(
+                        reason(
+                                say(
+                                        "Kafka needs the internal topic %s but can't create it: %s",
+                                        topic, why),
+                                "",
+                                List.of()));
+    }
+
+    List<Wait> ofTransactionCoordinator(String transactionalId) {
+        List<Wait> causes = ofCoordinator(TopicsFold.TRANSACTIONS_TOPIC, transactionalId);
+        String text = say("the coordinator of %s cannot store its transactions", transactionalId);
+        return causes.isEmpty() ? causes : List.of(reason(text, "", causes));
+    }
+
+    /// Why the last stable offset is below the high watermark.
+    List<State> ofTransactions(PartitionView partition) {
+        ReplicaView log = partition.log(partition.leader());
+        if (log == null || log.lastStableOffset() >= log.highWatermark()) {
+            return List.of();
+        }
+        List<Wait> causes = new ArrayList<>();
+        for (LogTransaction each : log.transactions()) {
+            if (each.isOpen() && each.firstOffset() <= log.lastStableOffset()) {
+                causes.add(open(each));
+            }
+        }
+        return List.of(
+                reason(
+                        say(
+                                "consumers with read_committed stop at offset %s",
+                                NumberFormats.grouped(log.lastStableOffset())),
+                        "",
+                        causes));
+    }
+
+    private Wait open(LogTransaction transaction) {
+        for (TransactionView each : snapshot.transactions()) {
+            if (each.producerId() == transaction.producerId()) {
+                return open(each);
+            }
+        }
+        return reason(say("a transaction is still open"), "", List.of());
+    }
+
+    private Wait open(TransactionView transaction) {
+        String id = transaction.transactionalId();
+        List<Wait> causes = new ArrayList<>(ofTransactionCoordinator(id));
+        if (transaction.state() != TransactionState.ONGOING) {
+            return reason(say("the transaction of %s has no marker here yet", id), "", causes);
+        }
+        List<ClientView> owners =
+                snapshot.clients().stream()
+                        .filter(client -> id.equals(client.settings().get(TRANSACTIONAL_ID)))
+                        .toList();
+        if (!owners.isEmpty() && owners.stream().noneMatch(ClientView::isHere)) {
+            causes.addAll(nodes.last(Kind.CLIENT, new Subject.OfClient(owners.getLast().name())));
+        }
+        return reason(
+                say("the transaction of %s is still open", id), "transaction.timeout.ms", causes);
+    }
+}

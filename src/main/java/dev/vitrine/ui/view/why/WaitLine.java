@@ -1,0 +1,98 @@
+package dev.vitrine.ui.view.why;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.cause.CauseChain;
+import dev.vitrine.projection.snapshot.ClusterChange;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Texts;
+import dev.vitrine.ui.view.TextCanvas;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// A line of the answer to "why does this wait?". The causes of a line follow it, one level deeper.
+///
+/// @param effect the place of the line that it explains; -1 for none
+/// @param time `now`, or how long ago it happened
+/// @param reason more words, up to the setting; may be empty
+/// @param isRoot whether it is a fault or what a person did
+record WaitLine(
+        int depth,
+        int effect,
+        String time,
+        String text,
+        String reason,
+        String setting,
+        Subject about,
+        boolean isRoot) {
+    /// Lines of one answer; a last line says that more are left out.
+    static final int LINES_MAX = 60;
+
+    /// Empty for something that cannot wait.
+    static List<WaitLine> of(Snapshot snapshot, Subject subject) {
+        Lines lines = new Lines(snapshot, new ArrayList<>(), new HashSet<>());
+        new Waits(snapshot).of(subject).forEach(each -> lines.add(each, -1, ""));
+        if (lines.all.size() <= LINES_MAX) {
+            return List.copyOf(lines.all);
+        }
+        List<WaitLine> first = new ArrayList<>(lines.all.subList(0, LINES_MAX));
+        String more = say("+ %s more", lines.all.size() - LINES_MAX);
+        first.add(new WaitLine(0, -1, "", more, "", "", new Subject.OfCluster(), false));
+        return List.copyOf(first);
+    }
+
+    /// @param explained the states whose causes stand above
+    private record Lines(Snapshot snapshot, List<WaitLine> all, Set<Wait> explained) {
+        void add(Wait wait, int effect, String prefix) {
+            switch (wait) {
+                case Wait.State state -> addState(state, effect, prefix);
+                case Wait.Change(ClusterChange change) -> addChain(change, effect, prefix);
+            }
+        }
+
+        private int depthBelow(int effect) {
+            return effect < 0 ? 0 : all.get(effect).depth + 1;
+        }
+
+        private void addState(Wait.State state, int effect, String prefix) {
+            boolean isNew = explained.add(state) || state.causes().isEmpty();
+            int place = all.size();
+            all.add(
+                    new WaitLine(
+                            depthBelow(effect),
+                            effect,
+                            say("now"),
+                            prefix + state.text(),
+                            isNew ? "" : say("This cause is explained above."),
+                            state.setting(),
+                            state.about(),
+                            false));
+            for (int i = 0; isNew && i < state.causes().size(); i++) {
+                add(state.causes().get(i), place, say(i == 0 ? "because " : "and because "));
+            }
+        }
+
+        private void addChain(ClusterChange first, int effect, String prefix) {
+            int above = effect;
+            for (ClusterChange link :
+                    CauseChain.of(snapshot.diagnostics().changes(), first).links()) {
+                all.add(
+                        new WaitLine(
+                                depthBelow(above),
+                                above,
+                                say("%s ago", TextCanvas.brief(snapshot.atMs() - link.atMs())),
+                                (above == effect ? prefix : say("because "))
+                                        + Texts.sentence(link.text()),
+                                Texts.sentence(link.why()),
+                                link.setting(),
+                                link.about(),
+                                link.cause() == ClusterChange.ROOT));
+                above = all.size() - 1;
+            }
+        }
+    }
+}

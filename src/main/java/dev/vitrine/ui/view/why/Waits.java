@@ -1,0 +1,102 @@
+package dev.vitrine.ui.view.why;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Answers "why does this wait?" from one snapshot. Only what is so now is a reason. A change is
+/// named only as the cause of such a reason.
+final class Waits {
+    private final Snapshot snapshot;
+    private final PartitionWaits partitions;
+    private final ProducerWaits producers;
+    private final ConsumerWaits consumers;
+
+    Waits(Snapshot snapshot) {
+        NodeWaits nodes = new NodeWaits(snapshot);
+        this.snapshot = snapshot;
+        this.partitions = new PartitionWaits(snapshot, nodes);
+        this.producers = new ProducerWaits(snapshot, nodes, partitions);
+        this.consumers =
+                new ConsumerWaits(
+                        snapshot, nodes, partitions, new GroupWaits(snapshot, nodes, partitions));
+    }
+
+    /// The statements about a subject. One without causes says that nothing waits. Empty for what
+    /// cannot wait, such as a node or a client that has ended.
+    List<Wait> of(Subject subject) {
+        return switch (subject) {
+            case Subject.OfClient(String name) -> of(snapshot.client(name));
+            case Subject.OfMember(String group, String memberId) -> ofMember(group, memberId);
+            case Subject.OfGroup(String name) ->
+                    snapshot.group(name) instanceof GroupView group
+                            ? List.of(consumers.of(group))
+                            : List.of();
+            case Subject.OfTopic(String name) ->
+                    snapshot.topic(name) instanceof TopicView topic
+                            ? of(name, subject, topic.partitions())
+                            : List.of();
+            case Subject.OfPartition(String topic, int number) -> ofPartition(topic, number);
+            case Subject.OfReplica(String topic, int number, int _) -> ofPartition(topic, number);
+            case Subject.OfNode _, Subject.OfMessage _, Subject.OfFrame _, Subject.OfCluster _ ->
+                    List.of();
+        };
+    }
+
+    private List<Wait> of(@Nullable ClientView client) {
+        List<Wait> statements = new ArrayList<>();
+        // A client from outside loses its connections with the brokers, and may still be waiting.
+        if (client != null
+                && (client.isHere() || (!client.inApp() && snapshot.brokersDown() > 0))) {
+            if (client.produces()) {
+                statements.add(producers.of(client));
+            }
+            if (client.consumes()) {
+                statements.add(consumers.of(client));
+            }
+        }
+        return statements;
+    }
+
+    private List<Wait> ofMember(String name, String memberId) {
+        GroupView group = snapshot.group(name);
+        return group == null
+                ? List.of()
+                : group.members().stream()
+                        .filter(member -> member.memberId().equals(memberId))
+                        .flatMap(member -> of(snapshot.client(member.clientId())).stream())
+                        .toList();
+    }
+
+    private List<Wait> ofPartition(String topic, int number) {
+        PartitionView partition = snapshot.partition(topic, number);
+        Subject about = new Subject.OfPartition(topic, number);
+        return partition == null
+                ? List.of()
+                : of(partition.id().toString(), about, List.of(partition));
+    }
+
+    private List<Wait> of(String name, Subject about, List<PartitionView> all) {
+        List<Wait> reasons =
+                PartitionWaits.ofEach(
+                        all,
+                        each -> {
+                            List<Wait.State> its = new ArrayList<>(partitions.ofWriting(each));
+                            its.addAll(partitions.ofTransactions(each));
+                            return its;
+                        });
+        return reasons.isEmpty()
+                ? List.of(Wait.State.of(say("Nothing holds back %s.", name), about, List.of()))
+                : reasons;
+    }
+}

@@ -1,0 +1,275 @@
+package dev.vitrine.ui.view.why;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.event.Event.GroupMember;
+import dev.vitrine.event.Event.LogTransaction;
+import dev.vitrine.event.Reason;
+import dev.vitrine.event.TransactionState;
+import dev.vitrine.projection.EventsByHand;
+import dev.vitrine.projection.snapshot.OffsetsTopic;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.theme.Theme;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+/// "Why does this wait?" Broker 1 leads orders-0, which needs three in-sync replicas. Broker 2 is
+/// the active controller.
+final class WaitsTest extends EventsByHand {
+    private static final Subject SHOP = new Subject.OfClient("shop");
+    private static final Subject ANN = new Subject.OfClient("ann");
+    private static final Subject BILLING = new Subject.OfGroup("billing");
+    private static final String WAITS = "shop waits: 4 records not acknowledged";
+
+    private final WhyView view = new WhyView();
+
+    @BeforeEach
+    void tenRecordsAreStored() {
+        emit(new Event.QuorumRoleTaken(2, now, 1, Event.QuorumRole.LEADER, 2, Reason.NONE));
+        emit(new Event.ControllerActivated(2, now, 1));
+        for (int node : ALL) {
+            emit(new Event.ReplicaOpened(node, now, "orders", 0, 0, 10, 10, List.of()));
+        }
+    }
+
+    private Drawing draw(Subject selection) {
+        DrawingInput input =
+                new DrawingInput(
+                        projector.snapshot(), now, 1_000, 300, 0, selection, Theme.DARK.palette());
+        return Fx.on(() -> view.draw(input, new FontMeasure()));
+    }
+
+    private List<String> ask(Subject selection) {
+        view.askOfSelection();
+        return draw(selection).facts().stream().map(DrawnElement::text).toList();
+    }
+
+    private void start(String name, Event.ClientKind kind, String group, String acks) {
+        emit(
+                new Event.ClientStarted(
+                        Event.OUTSIDE, now, name, kind, "orders", group, Map.of("acks", acks)));
+    }
+
+    private void shop(String acks, long pending) {
+        start("shop", Event.ClientKind.PRODUCER, "", acks);
+        emit(
+                new Event.ProducerProgressed(
+                        Event.OUTSIDE, now, "shop", 10 + pending, 10, 0, pending));
+    }
+
+    private void fault(String words) {
+        emit(new Event.FaultInjected(Event.OUTSIDE, now, words));
+    }
+
+    /// Ann reads orders-0, and Ben has no partition. Broker 3 is their coordinator.
+    private void billing(String protocol, String state) {
+        start("ann", Event.ClientKind.CONSUMER, "billing", "");
+        start("ben", Event.ClientKind.CONSUMER, "billing", "");
+        emit(new Event.TopicCreated(1, now, OffsetsTopic.NAME, "offsets", Map.of()));
+        applied(Reason.NONE);
+        partition(OffsetsTopic.NAME, 0, ALL, 3, 0, Reason.NONE);
+        List<GroupMember> members =
+                List.of(
+                        new GroupMember("a", "ann", "/", Map.of("orders", List.of(0))),
+                        new GroupMember("b", "ben", "/", Map.of()));
+        emit(new Event.GroupChanged(3, now, "billing", protocol, state, 1, "range", "a", members));
+    }
+
+    private void commits(long offset) {
+        emit(new Event.OffsetCommitted(3, now, "billing", "orders", 0, offset, now, false));
+    }
+
+    private void joins(String client) {
+        emit(
+                new Event.RequestReceived(
+                        3,
+                        now,
+                        7,
+                        Event.OUTSIDE,
+                        client,
+                        "JoinGroup",
+                        9,
+                        1,
+                        100,
+                        "billing",
+                        Map.of(),
+                        "billing",
+                        List.of()));
+    }
+
+    @Test
+    void producerWaitsForADeadLeaderThatNoMajorityCanReplace() {
+        shop("all", 4);
+        kill(3);
+        kill(1);
+        assertThat(ask(SHOP))
+                .containsExactly(
+                        WAITS,
+                        "because orders-0: the leader, broker 1, is not running",
+                        "because broker 1 is killed",
+                        "and because no controller can choose another leader",
+                        "because a majority of the controllers is missing: 1 of 3 work, and 2 are"
+                                + " needed",
+                        "because broker 1 is killed",
+                        "and because broker 3 is killed");
+    }
+
+    @Test
+    void partitionBlamesItsDeadLeaderAndNotTheLastChange() {
+        kill(3);
+        fence(3);
+        partition(List.of(1, 2), 1, 0, new Reason.BrokerFenced(3));
+        emit(new Event.NodeStarted(3, now, true, true, 9_093, 0, ""));
+        kill(1);
+        assertThat(ask(ORDERS_0))
+                .containsExactly(
+                        "orders-0: the leader, broker 1, is not running",
+                        "because broker 1 is killed",
+                        "and because the controller has not chosen another leader yet");
+    }
+
+    @Test
+    void partitionWithoutALeaderWaitsForItsLastInSyncReplica() {
+        kill(1);
+        partition(List.of(1), -1, 1, new Reason.BrokerFenced(1));
+        assertThat(ask(ORDERS_0))
+                .containsExactly(
+                        "orders-0: there is no leader",
+                        "because broker 1 is killed",
+                        "and because the other replicas may lack records, so they may not lead");
+    }
+
+    @Test
+    void tooFewInSyncReplicasStopOnlyAcksAll() {
+        kill(3);
+        partition(List.of(1, 2), 1, 0, new Reason.BrokerFenced(3));
+        shop("all", 4);
+        assertThat(ask(SHOP))
+                .containsExactly(
+                        WAITS,
+                        "because orders-0: too few replicas are in sync, 2 of the 3 needed",
+                        "because broker 3 is killed");
+        shop("1", 0);
+        assertThat(ask(SHOP)).containsExactly("Nothing holds back shop.");
+    }
+
+    @Test
+    void followerThatDoesNotCopyIsExplainedUntilItsLinkIsReleased() {
+        shop("all", 4);
+        fault("hold FETCH 3->1");
+        List<String> lines = ask(SHOP);
+        assertThat(lines)
+                .startsWith(WAITS, "because orders-0: broker 3 is in the ISR, but does not copy");
+        assertThat(lines.get(2)).contains("FETCH from broker 3 to broker 1");
+        fault("release");
+        assertThat(ask(SHOP)).containsExactly("Nothing holds back shop: 4 records on the way.");
+    }
+
+    @Test
+    void pausedLeaderAndCutLinkAreNamed() {
+        shop("all", 4);
+        emit(new Event.NodePaused(1, now, true));
+        assertThat(ask(SHOP))
+                .startsWith(
+                        WAITS,
+                        "because orders-0: the leader, broker 1, is paused",
+                        "because broker 1 is paused");
+        emit(new Event.NodePaused(1, now, false));
+        fault("cut shop 1");
+        assertThat(ask(SHOP))
+                .hasSize(3)
+                .startsWith(WAITS, "because orders-0: shop gets no answer from broker 1");
+    }
+
+    @Test
+    void linkOfAnotherClientIsNoReason() {
+        shop("all", 0);
+        fault("cut kiosk 1");
+        assertThat(ask(SHOP)).containsExactly("Nothing holds back shop.");
+    }
+
+    @Test
+    void groupWaitsForItsDeadCoordinator() {
+        billing("classic", "Stable");
+        kill(3);
+        assertThat(ask(BILLING))
+                .startsWith(
+                        "group billing waits",
+                        "because the coordinator of group billing cannot store commits or finish a"
+                                + " rebalance",
+                        "because __consumer_offsets-0: the leader, broker 3, is not running",
+                        "because broker 3 is killed");
+    }
+
+    @Test
+    void rebalanceWaitsForTheMemberThatHasNotJoinedAgain() {
+        billing("classic", "PreparingRebalance");
+        joins("ben");
+        assertThat(ask(BILLING))
+                .contains("because the rebalance waits for ann to join again")
+                .noneMatch(line -> line.contains("waits for ben"));
+        emit(new Event.ClientStopped(Event.OUTSIDE, now, "ann", Reason.NONE));
+        assertThat(ask(new Subject.OfClient("ben")))
+                .containsSubsequence(
+                        "ben waits",
+                        "because the rebalance waits for ann to join again",
+                        "because ann stops");
+    }
+
+    @Test
+    void consumerWaitsWithoutAPartitionOrWithoutNewRecords() {
+        billing("classic", "Stable");
+        commits(4);
+        assertThat(ask(ANN)).containsExactly("Nothing holds back ann.");
+        commits(10);
+        assertThat(ask(ANN))
+                .containsExactly("ann waits", "because orders-0: there is nothing new to read");
+        assertThat(ask(new Subject.OfClient("ben")))
+                .containsExactly(
+                        "ben waits",
+                        "because group billing has no partition for ben: each partition has only"
+                                + " one reader");
+    }
+
+    @Test
+    void consumerWaitsForAnOpenTransaction() {
+        billing("classic", "Stable");
+        commits(5);
+        emit(
+                new Event.TransactionChanged(
+                        2,
+                        now,
+                        "till",
+                        7,
+                        0,
+                        TransactionState.ONGOING,
+                        Map.of("orders", List.of(0)),
+                        Reason.NONE));
+        LogTransaction open = new LogTransaction(7, 5, LogTransaction.OPEN, false);
+        emit(new Event.LogTransactionChanged(1, now, "orders", 0, open));
+        assertThat(ask(ANN))
+                .containsExactly(
+                        "ann waits",
+                        "because orders-0: consumers with read_committed stop at offset 5",
+                        "because the transaction of till is still open");
+    }
+
+    @Test
+    void answerFollowsTheStateAndStaysWhileOneOfItsCausesIsSelected() {
+        shop("all", 4);
+        assertThat(ask(SHOP)).hasSize(1);
+        kill(1);
+        assertThat(draw(SHOP).facts().getFirst().text()).isEqualTo(WAITS);
+        assertThat(draw(new Subject.OfNode(1)).facts().getFirst().text()).isEqualTo(WAITS);
+    }
+}
