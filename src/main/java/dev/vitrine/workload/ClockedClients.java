@@ -65,6 +65,12 @@ final class ClockedClients {
     /// Default timeout of an admin request, as in Kafka's public constructor.
     private static final int ADMIN_REQUEST_MS_MAX = (int) TimeUnit.HOURS.toMillis(1);
 
+    /// How long a producer may take to close when it waits for nothing.
+    private static final Duration FORCED_CLOSE = Duration.ofMillis(150);
+
+    /// Attempts to close a producer. The second one ends it, unless the machine is very busy.
+    private static final int CLOSES_MAX = 30;
+
     private ClockedClients() {}
 
     static Producer<String, byte[]> producer(ProducerConfig config, Time time) {
@@ -229,6 +235,38 @@ final class ClockedClients {
         public synchronized void remove(String node) {
             super.remove(node);
             consumers.remove(node);
+        }
+    }
+
+    // ---- the end of a producer -----------------------------------------------------------------
+
+    /// Closes a producer, also if no broker answers. Its pending records fail.
+    ///
+    /// A producer that needs an id or a coordinator waits for a connection until
+    /// `request.timeout.ms` is over, and `KafkaProducer.close` waits for that whatever its own
+    /// timeout is. So this lets the producer's timeouts expire, and wakes it up again.
+    ///
+    /// @param time the producer's; it does not follow the cluster afterwards
+    /// @param grace how long pending records may take
+    static void close(Producer<?, ?> made, ClusterTime time, Duration grace) {
+        time.leave();
+        Duration wait = grace.plus(FORCED_CLOSE);
+        for (int i = 0; i < CLOSES_MAX; i++) {
+            Duration timeout = i == 0 ? grace : Duration.ZERO;
+            Thread closing = Thread.ofVirtual().start(() -> made.close(timeout));
+            try {
+                if (closing.join(wait)) {
+                    return;
+                }
+            } catch (InterruptedException e) {
+                // It ends in the background.
+                time.expireTimeouts();
+                Thread.ofVirtual().start(() -> made.close(Duration.ZERO));
+                Thread.currentThread().interrupt();
+                return;
+            }
+            time.expireTimeouts();
+            wait = FORCED_CLOSE;
         }
     }
 

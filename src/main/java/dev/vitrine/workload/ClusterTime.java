@@ -23,6 +23,9 @@ final class ClusterTime implements Time {
     /// How often the clock is read while waiting, because it may jump forward.
     private static final long LOOK_MS = 20;
 
+    /// The longest timeout of a request that a client can have.
+    private static final long TIMEOUT_MS_MAX = Integer.MAX_VALUE;
+
     private final Clock clock;
     private volatile @Nullable Left left;
 
@@ -38,6 +41,11 @@ final class ClusterTime implements Time {
         if (left == null) {
             left = new Left(clock.nowMs(), System.nanoTime());
         }
+    }
+
+    /// Lets all running timeouts expire.
+    synchronized void expireTimeouts() {
+        left = new Left(milliseconds() + TIMEOUT_MS_MAX, System.nanoTime());
     }
 
     @Override

@@ -23,20 +23,20 @@ import java.util.function.Consumer;
 final class DeadLetters implements AutoCloseable {
     private final String client;
     private final String topic;
+
+    /// Not the consumer's, because closing the producer may let all its timeouts expire.
+    private final ClusterTime time;
+
     private final Clock clock;
     private final Consumer<Event> events;
     private final Producer<String, byte[]> kafka;
     private long written;
     private boolean closed;
 
-    DeadLetters(
-            ConsumerPlan consumer,
-            String bootstrap,
-            ClusterTime time,
-            Clock clock,
-            Consumer<Event> events) {
+    DeadLetters(ConsumerPlan consumer, String bootstrap, Clock clock, Consumer<Event> events) {
         this.client = consumer.deadLetterProducer();
         this.topic = consumer.failures().deadLetterTopic();
+        this.time = new ClusterTime(clock);
         this.clock = clock;
         this.events = events;
         events.accept(
@@ -92,7 +92,7 @@ final class DeadLetters implements AutoCloseable {
             }
             closed = true;
         }
-        kafka.close(Duration.ZERO);
+        ClockedClients.close(kafka, time, Duration.ZERO);
         events.accept(new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), client, Reason.NONE));
     }
 }

@@ -27,17 +27,12 @@ final class FailedRecords implements AutoCloseable {
         }
     }
 
-    FailedRecords(
-            ConsumerPlan consumer,
-            String bootstrap,
-            ClusterTime time,
-            Clock clock,
-            Consumer<Event> events) {
+    FailedRecords(ConsumerPlan consumer, String bootstrap, Clock clock, Consumer<Event> events) {
         this.plan = consumer.failures();
         this.deadLetters =
                 plan.deadLetterTopic().isEmpty()
                         ? null
-                        : new DeadLetters(consumer, bootstrap, time, clock, events);
+                        : new DeadLetters(consumer, bootstrap, clock, events);
     }
 
     boolean has(ConsumerRecord<byte[], byte[]> record) {

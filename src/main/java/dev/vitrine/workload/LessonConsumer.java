@@ -122,11 +122,11 @@ public final class LessonConsumer {
             events.accept(new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), plan.name(), why));
             throw ClientSettings.rejected("consumer", plan.name(), e);
         }
-        this.failed = new FailedRecords(plan, bootstrap, time, clock, events);
+        this.failed = new FailedRecords(plan, bootstrap, clock, events);
         this.output =
                 plan.output().topic().isEmpty()
                         ? null
-                        : new PipelineOutput(plan, bootstrap, run, ledger, time, clock, events);
+                        : new PipelineOutput(plan, bootstrap, run, ledger, clock, events);
         this.thread = new Thread(this::run, "consumer-" + plan.name());
         thread.setDaemon(true);
     }

@@ -321,8 +321,7 @@ public final class LessonProducer {
             }
         }
         transactions.close();
-        time.leave();
-        kafka.close(Duration.ofMillis(STOP_MS_MAX));
+        close(Duration.ofMillis(STOP_MS_MAX));
         emit(ledger.produced(plan.name()));
         synchronized (lock) {
             stopping = true;
@@ -547,12 +546,12 @@ public final class LessonProducer {
             thread.join(STOP_MS_MAX + LOOK_MS);
             if (thread.isAlive()) {
                 // It may be blocked in a send that waits for metadata; closing ends that.
-                kafka.close(Duration.ZERO);
+                close(Duration.ZERO);
                 thread.join(JOIN_MS_MAX);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            kafka.close(Duration.ZERO);
+            close(Duration.ZERO);
         }
     }
 
@@ -561,8 +560,12 @@ public final class LessonProducer {
     void crash() {
         crashing = true;
         transactions.close();
-        kafka.close(Duration.ZERO);
+        close(Duration.ZERO);
         stop();
+    }
+
+    private void close(Duration grace) {
+        ClockedClients.close(kafka, time, grace);
     }
 
     boolean isStopped() {

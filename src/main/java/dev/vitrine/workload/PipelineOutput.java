@@ -32,6 +32,10 @@ final class PipelineOutput {
     private final ProducerPlan plan;
     private final String run;
     private final Ledger ledger;
+
+    /// Not the consumer's, because closing the producer may let all its timeouts expire.
+    private final ClusterTime time;
+
     private final Clock clock;
     private final Consumer<Event> events;
     private final Producer<String, byte[]> kafka;
@@ -49,12 +53,12 @@ final class PipelineOutput {
             String bootstrap,
             String run,
             Ledger ledger,
-            ClusterTime time,
             Clock clock,
             Consumer<Event> events) {
         this.plan = consumer.resultProducer();
         this.run = run;
         this.ledger = ledger;
+        this.time = new ClusterTime(clock);
         this.clock = clock;
         this.events = events;
         this.reported = ledger.produced(plan.name());
@@ -153,7 +157,7 @@ final class PipelineOutput {
 
     /// Ends the producer. It aborts an open transaction, unless it has crashed.
     void close(Reason why) {
-        kafka.close(isCrashed ? Duration.ZERO : CLOSE);
+        ClockedClients.close(kafka, time, isCrashed ? Duration.ZERO : CLOSE);
         report();
         events.accept(new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), plan.name(), why));
     }
@@ -161,6 +165,6 @@ final class PipelineOutput {
     /// Ends the producer at once. Its transaction stays open.
     void crash() {
         isCrashed = true;
-        kafka.close(Duration.ZERO);
+        ClockedClients.close(kafka, time, Duration.ZERO);
     }
 }

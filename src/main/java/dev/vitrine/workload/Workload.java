@@ -341,14 +341,27 @@ public final class Workload implements AutoCloseable {
         return administrator;
     }
 
-    /// Stops all clients.
+    /// Stops all clients normally: they have a moment to send, to commit and to leave their groups.
     @Override
     public void close() {
+        close(LessonProducer::stop, LessonConsumer::stop);
+    }
+
+    /// Stops all clients without waiting for a broker. For a cluster that is deleted next.
+    public void abort() {
+        close(LessonProducer::crash, LessonConsumer::crash);
+    }
+
+    private void close(Consumer<LessonProducer> ofProducer, Consumer<LessonConsumer> ofConsumer) {
         List<Thread> ends = new ArrayList<>();
         synchronized (this) {
             closed = true;
-            consumers.values().forEach(each -> ends.add(Thread.ofVirtual().start(each::stop)));
-            producers.values().forEach(each -> ends.add(Thread.ofVirtual().start(each::stop)));
+            for (LessonConsumer each : consumers.values()) {
+                ends.add(Thread.ofVirtual().start(() -> ofConsumer.accept(each)));
+            }
+            for (LessonProducer each : producers.values()) {
+                ends.add(Thread.ofVirtual().start(() -> ofProducer.accept(each)));
+            }
             consumers.clear();
             producers.clear();
         }

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// Reads the logs of the nodes for an [Auditor], which looks for lost and truncated records.
 public final class ClusterLogs implements Auditor.Logs {
@@ -31,16 +32,22 @@ public final class ClusterLogs implements Auditor.Logs {
     }
 
     private LoggedRecords ask(TopicPartition id, int node, long from, int recordsMax) {
-        return cluster.records(node, id.topic(), id.partition(), from, recordsMax)
-                .orTimeout(ANSWER_MS_MAX, TimeUnit.MILLISECONDS)
-                .join();
+        try {
+            return cluster.records(node, id.topic(), id.partition(), from, recordsMax)
+                    .get(ANSWER_MS_MAX, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new ClusterException("node " + node + " does not answer", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterException("interrupted while node " + node + " read its log", e);
+        }
     }
 
     @Override
     public long logEnd(TopicPartition id, int node) {
         try {
             return ask(id, node, 0, 0).logEndOffset();
-        } catch (ClusterException | CompletionException e) {
+        } catch (ClusterException e) {
             return -1;
         }
     }
@@ -62,7 +69,7 @@ public final class ClusterLogs implements Auditor.Logs {
                 }
             }
             return new Auditor.Stretch(read.to(), byOffset);
-        } catch (ClusterException | CompletionException e) {
+        } catch (ClusterException e) {
             return null;
         }
     }

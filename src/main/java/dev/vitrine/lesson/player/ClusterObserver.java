@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /// Observes the cluster of a lesson: computes conditions now, or waits until they are true. Only
@@ -232,9 +233,12 @@ final class ClusterObserver implements AutoCloseable {
         try {
             return OptionalLong.of(
                     cluster.checksum(node, id.topic(), id.partition())
-                            .orTimeout(ANSWER_MS_MAX, TimeUnit.MILLISECONDS)
-                            .join());
-        } catch (ClusterException | CompletionException e) {
+                            .get(ANSWER_MS_MAX, TimeUnit.MILLISECONDS));
+        } catch (ClusterException | ExecutionException | TimeoutException e) {
+            return OptionalLong.empty();
+        } catch (InterruptedException e) {
+            // The next wait of the player ends the lesson.
+            Thread.currentThread().interrupt();
             return OptionalLong.empty();
         }
     }

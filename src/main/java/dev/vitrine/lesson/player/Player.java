@@ -62,6 +62,9 @@ public final class Player implements AutoCloseable {
     private final Repairs repairs;
     private final StepActions stepActions;
 
+    /// Whether the data of the cluster is kept after its end.
+    private final boolean isStored;
+
     /// Null for a lesson of steps.
     private final @Nullable ChallengeRun challenge;
 
@@ -69,7 +72,13 @@ public final class Player implements AutoCloseable {
     private final Map<String, String> answers = new TreeMap<>();
     private long waitMsMax = Wait.WITHIN_MS_MAX;
 
-    private Player(Lesson lesson, TimingPreset timings, SnapshotFeed feed, Cluster cluster) {
+    private Player(
+            Lesson lesson,
+            TimingPreset timings,
+            SnapshotFeed feed,
+            Cluster cluster,
+            boolean isStored) {
+        this.isStored = isStored;
         this.lesson = lesson;
         this.timings = timings;
         this.cluster = cluster;
@@ -117,7 +126,12 @@ public final class Player implements AutoCloseable {
                                 .withSettings(settings));
         SnapshotFeed feed = new SnapshotFeed(hub);
         try {
-            return new Player(lesson, timings, feed, Cluster.start(config, hub));
+            return new Player(
+                    lesson,
+                    timings,
+                    feed,
+                    Cluster.start(config, hub),
+                    config.dataDir().isPresent());
         } catch (RuntimeException e) {
             feed.close();
             throw e;
@@ -462,7 +476,14 @@ public final class Player implements AutoCloseable {
     /// Stops the clients and the cluster. A running lesson must be interrupted first.
     @Override
     public void close() {
-        workload.close();
+        if (isStored) {
+            // The last records and commits need brokers that answer.
+            cluster.clock().setSlowdown(1);
+            cluster.clock().resume();
+            workload.close();
+        } else {
+            workload.abort();
+        }
         cluster.close();
         observer.close();
     }
