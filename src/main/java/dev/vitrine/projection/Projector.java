@@ -197,7 +197,10 @@ public final class Projector implements Copyable {
             case Event.ConsumerRebalanced e -> groups.rebalanced(e);
             case Event.ConsumerPaused e -> groups.paused(e);
             case Event.ClientBelieved e -> clientMetadata.told(e);
-            case Event.RecordsLost e -> topics.recordsLost(e);
+            case Event.RecordsLost e -> {
+                topics.recordsLost(e);
+                clients.recordsLost(e);
+            }
         }
     }
 

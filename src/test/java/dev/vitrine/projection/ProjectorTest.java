@@ -217,6 +217,49 @@ class ProjectorTest {
     }
 
     @Test
+    void recordsThatHadTheOffsetsOfLostOnesBeforeAreNotLost() {
+        startNodes(3);
+        createOrders();
+        emit(appended(1, 0, 14, 0), appended(2, 0, 9, 0), appended(3, 0, 9, 0));
+        emit(changed(2, List.of(1, 2, 3), List.of(2, 3), 2, 1, 1), appended(2, 10, 12, 1));
+        emit(changed(3, List.of(1, 2, 3), List.of(3), 3, 2, 2));
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 12));
+        assertThat(ordersOn(2).lost()).containsExactly(new Range(10, 13));
+        assertThat(ordersOn(1).lost()).isEmpty();
+
+        emit(new Event.LogTruncated(1, now, "orders", 0, 10, 15));
+        assertThat(ordersOn(1).ghosts().getFirst().lost()).isEmpty();
+    }
+
+    @Test
+    void recordsThatTakeTheOffsetsOfLostOnesLaterAreNotLost() {
+        startNodes(3);
+        createOrders();
+        emit(appended(1, 0, 14, 0), appended(2, 0, 9, 0), appended(3, 0, 9, 0));
+        emit(changed(2, List.of(1, 2, 3), List.of(2, 3), 2, 1, 1));
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 14));
+        emit(appended(2, 10, 12, 1), changed(3, List.of(1, 2, 3), List.of(3), 3, 2, 2));
+        assertThat(ordersOn(2).lost()).isEmpty();
+
+        emit(new Event.LogTruncated(2, now, "orders", 0, 10, 13));
+        assertThat(ordersOn(2).ghosts().getFirst().lost()).isEmpty();
+        assertThat(ordersOn(1).lost()).containsExactly(new Range(10, 15));
+    }
+
+    @Test
+    void logThatLostItsTailInAPowerLossHasNoMarksOnWhatItCopiesThen() {
+        startNodes(3);
+        createOrders();
+        emit(appended(1, 0, 14, 0), appended(2, 0, 9, 0));
+        emit(changed(2, List.of(1, 2, 3), List.of(2, 3), 2, 1, 1), appended(2, 10, 12, 1));
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 14));
+        List<EpochStart> epochs = List.of(new EpochStart(0, 0));
+        emit(new Event.ReplicaOpened(1, now, "orders", 0, 0, 10, 10, epochs, List.of()));
+        emit(appended(1, 10, 12, 1));
+        assertThat(ordersOn(1).lost()).isEmpty();
+    }
+
+    @Test
     void anOutsideClientIsWhatItsRequestsSayAndNodesAreNoClients() {
         startNodes(2);
         createOrders();
@@ -851,7 +894,7 @@ class ProjectorTest {
                 request(1, 7, Event.OUTSIDE, "a", "Produce", "orders-0 ×5"),
                 response(7, "Produce", 0));
         ClientView client = Objects.requireNonNull(projector.snapshot().client("a"));
-        assertThat(client.produced()).isEqualTo(new Snapshot.Produced(9, 6, 2, 1));
+        assertThat(client.produced()).isEqualTo(new Snapshot.Produced(9, 6, 2, 1, 0));
         assertThat(client.requests()).isEqualTo(Map.of("Produce", 2L));
         assertThat(client.errors()).isEqualTo(Map.of("NOT_ENOUGH_REPLICAS", 1L));
         assertThat(client.links().getFirst().requestsPerSecond()).isEqualTo(2);

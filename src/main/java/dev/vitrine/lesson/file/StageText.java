@@ -25,6 +25,8 @@ public enum StageText {
     STORED("%s stored"),
     UNANSWERED("%s waiting for an answer"),
     FAILED("%s failed"),
+    LOST("%s lost"),
+    TRUNCATED("%s deleted"),
 
     HAS_READ("has read %s"),
     HAS_READ_OF("has read %s of %s"),

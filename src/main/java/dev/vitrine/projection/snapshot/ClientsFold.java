@@ -76,7 +76,9 @@ public final class ClientsFold implements Copyable {
         client.topics = event.topics();
         client.group = event.group();
         client.settings = new LinkedHashMap<>(event.settings());
-        clients.remove(event.client());
+        Client before = clients.remove(event.client());
+        // A producer that starts again continues its totals.
+        client.lost = before == null ? 0 : before.lost;
         clients.put(event.client(), client);
         String kind = client.produces ? "producer " : "consumer ";
         activity.emit(
@@ -148,7 +150,29 @@ public final class ClientsFold implements Copyable {
         if (client != null) {
             client.produced =
                     new Produced(
-                            event.sent(), event.acknowledged(), event.failed(), event.pending());
+                            event.sent(),
+                            event.acknowledged(),
+                            event.failed(),
+                            event.pending(),
+                            client.lost);
+        }
+    }
+
+    public void recordsLost(Event.RecordsLost event) {
+        Client client = clients.get(event.client());
+        if (client == null) {
+            return;
+        }
+        client.lost += event.lastOffset() - event.baseOffset() + 1;
+        Produced totals = client.produced;
+        if (totals != null) {
+            client.produced =
+                    new Produced(
+                            totals.sent(),
+                            totals.acknowledged(),
+                            totals.failed(),
+                            totals.pending(),
+                            client.lost);
         }
     }
 
@@ -374,6 +398,7 @@ public final class ClientsFold implements Copyable {
         /// Since it last asked anything that was heard.
         boolean gaveUp;
 
+        long lost;
         @Nullable Produced produced;
         @Nullable Consumed consumed;
         Map<TopicPartition, Integer> readReplicas = Map.of();

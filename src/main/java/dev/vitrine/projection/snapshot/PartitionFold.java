@@ -34,6 +34,7 @@ final class PartitionFold implements Copyable {
     private int leaderEpoch = -1;
     private int partitionEpoch = UNKNOWN;
     private List<Range> lost = List.of();
+    private final LostRecords lostRecords = new LostRecords();
     private final Rate rate = new Rate();
     private int recordsPerSecond;
     private long batches;
@@ -137,7 +138,7 @@ final class PartitionFold implements Copyable {
     }
 
     ReplicaFold replica(int node) {
-        return logs.computeIfAbsent(node, absent -> new ReplicaFold(id, absent));
+        return logs.computeIfAbsent(node, absent -> new ReplicaFold(id, absent, lostRecords));
     }
 
     void replicaDeleted(int node) {
@@ -145,8 +146,7 @@ final class PartitionFold implements Copyable {
     }
 
     void truncated(Event.LogTruncated event) {
-        replica(event.node()).truncated(event, lost);
-        recordsLost();
+        replica(event.node()).truncated(event);
     }
 
     /// By the leader.
@@ -164,6 +164,7 @@ final class PartitionFold implements Copyable {
         List<Range> more = new ArrayList<>(lost);
         more.add(range);
         lost = List.copyOf(more.subList(Math.max(0, more.size() - LOST_RANGES_MAX), more.size()));
+        lostRecords.add(range, recordsOfLeader());
         recordsLost();
     }
 
@@ -171,10 +172,13 @@ final class PartitionFold implements Copyable {
         if (lost.isEmpty()) {
             return;
         }
+        lostRecords.restore(recordsOfLeader());
+        logs.values().forEach(ReplicaFold::lostChanged);
+    }
+
+    private List<LostRecords.Written> recordsOfLeader() {
         ReplicaFold ofLeader = logs.get(leader);
-        for (ReplicaFold log : logs.values()) {
-            log.recordsLost(lost, ofLeader);
-        }
+        return ofLeader == null ? List.of() : ofLeader.records();
     }
 
     void touch() {

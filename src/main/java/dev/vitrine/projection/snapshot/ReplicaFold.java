@@ -4,6 +4,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.LostRecords.Written;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -18,17 +19,19 @@ import java.util.List;
 final class ReplicaFold implements Copyable {
     private final TopicPartition id;
     private final int node;
+    private final LostRecords lost;
     private long logStart;
     private long highWatermark;
     private long logEnd;
     private List<EpochStart> epochs = List.of();
     private List<Ghost> ghosts = List.of();
-    private List<Range> lost = List.of();
     private long compactedTo;
     private List<LogTransaction> transactions = List.of();
     private @Nullable ReplicaView view;
 
-    ReplicaFold(TopicPartition id, int node) {
+    /// @param lost of the partition
+    ReplicaFold(TopicPartition id, int node, LostRecords lost) {
+        this.lost = lost;
         this.id = id;
         this.node = node;
     }
@@ -39,6 +42,7 @@ final class ReplicaFold implements Copyable {
         logEnd = event.logEndOffset();
         epochs = List.copyOf(event.epochs());
         transactions = List.copyOf(event.transactions());
+        records().forEach(lost::stored);
         view = null;
     }
 
@@ -49,6 +53,7 @@ final class ReplicaFold implements Copyable {
             epochs = List.copyOf(more);
         }
         logEnd = event.lastOffset() + 1;
+        lost.stored(new Written(event.leaderEpoch(), new Range(event.baseOffset(), logEnd)));
         view = null;
     }
 
@@ -104,7 +109,7 @@ final class ReplicaFold implements Copyable {
         view = null;
     }
 
-    void truncated(Event.LogTruncated event, List<Range> lostOfPartition) {
+    void truncated(Event.LogTruncated event) {
         Range cut = new Range(event.toOffset(), event.oldEndOffset());
         List<EpochStart> before = epochs;
         logEnd = event.toOffset();
@@ -114,12 +119,7 @@ final class ReplicaFold implements Copyable {
         epochs = epochs.stream().filter(start -> start.startOffset() < event.toOffset()).toList();
         if (cut.size() > 0) {
             List<Ghost> more = new ArrayList<>(ghosts);
-            more.add(
-                    new Ghost(
-                            cut,
-                            event.atMs(),
-                            within(lostOfPartition, cut),
-                            spanning(before, cut)));
+            more.add(new Ghost(cut, event.atMs(), lost.among(before, cut), spanning(before, cut)));
             ghosts =
                     List.copyOf(
                             more.subList(
@@ -129,54 +129,23 @@ final class ReplicaFold implements Copyable {
         view = null;
     }
 
-    /// Tells which of the partition's lost records this log still holds or had to cut: those from
-    /// the offset on at which it and the leader's log part.
-    void recordsLost(List<Range> lostOfPartition, @Nullable ReplicaFold leader) {
+    /// The records of this log, with those that retention has deleted.
+    List<Written> records() {
+        return LostRecords.byEpoch(epochs, new Range(0, logEnd));
+    }
+
+    /// The lost records of the partition have changed.
+    void lostChanged() {
         ghosts =
                 ghosts.stream()
                         .map(ghost ->
                                 new Ghost(
                                         ghost.range(),
                                         ghost.atMs(),
-                                        within(lostOfPartition, ghost.range()),
+                                        lost.among(ghost.epochs(), ghost.range()),
                                         ghost.epochs()))
                         .toList();
-        lost =
-                leader == null || leader == this
-                        ? List.of()
-                        : within(lostOfPartition, new Range(partsFrom(leader), logEnd));
         view = null;
-    }
-
-    /// The first offset at which this log and another may differ (KIP-101): where the last epoch
-    /// that both know ends in the shorter of the two.
-    private long partsFrom(ReplicaFold other) {
-        long same = Math.min(logEnd, other.logEnd);
-        for (EpochStart mine : epochs) {
-            boolean shared = other.epochs.contains(mine) || mine.startOffset() < other.logStart;
-            if (!shared) {
-                return Math.min(same, mine.startOffset());
-            }
-        }
-        for (EpochStart theirs : other.epochs) {
-            boolean shared = epochs.contains(theirs) || theirs.startOffset() < logStart;
-            if (!shared) {
-                return Math.min(same, theirs.startOffset());
-            }
-        }
-        return same;
-    }
-
-    private static List<Range> within(List<Range> ranges, Range bounds) {
-        List<Range> cut = new ArrayList<>();
-        for (Range range : ranges) {
-            long from = Math.max(range.from(), bounds.from());
-            long to = Math.min(range.to(), bounds.to());
-            if (from < to) {
-                cut.add(new Range(from, to));
-            }
-        }
-        return List.copyOf(cut);
     }
 
     /// The epochs that have records between these bounds.
@@ -205,7 +174,7 @@ final class ReplicaFold implements Copyable {
                             logEnd,
                             epochs,
                             ghosts,
-                            lost,
+                            lost.among(epochs, new Range(logStart, logEnd)),
                             compactedTo,
                             transactions);
             view = made;

@@ -515,7 +515,11 @@ public record Snapshot(
     }
 
     /// A producer's own totals: sent = acknowledged + failed + pending.
-    public record Produced(long sent, long acknowledged, long failed, long pending) {}
+    ///
+    /// @param lost the acknowledged records that an audit did not find; the producer does not know
+    public record Produced(long sent, long acknowledged, long failed, long pending, long lost) {
+        public static final Produced NOTHING = new Produced(0, 0, 0, 0, 0);
+    }
 
     /// A consumer's own totals.
     public record Consumed(long consumed, long duplicates) {}

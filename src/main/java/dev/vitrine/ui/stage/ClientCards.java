@@ -274,7 +274,7 @@ final class ClientCards {
     /// A producer's own results, failures in red when there are any.
     private static void results(
             DrawingBuilder drawing, ClientView client, double x, double y, double room, Tint on) {
-        Produced produced = Objects.requireNonNullElse(client.produced(), new Produced(0, 0, 0, 0));
+        Produced produced = Objects.requireNonNullElse(client.produced(), Produced.NOTHING);
         String acknowledged =
                 say(
                         client.asksForNoAnswer() ? "%s sent" : "%s acked",

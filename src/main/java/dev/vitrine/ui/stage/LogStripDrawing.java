@@ -18,11 +18,13 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 
+import java.util.Optional;
+
 /// Draws one replica's log: a cell for each record of the window.
 ///
 /// Committed records are solid, those above the high watermark open. Cells of out-of-sync and
-/// stopped replicas are hatched. Truncated records are ghosts, and acknowledged records that are
-/// lost say LOST. The first cell of a leader epoch has its number.
+/// stopped replicas are hatched. Truncated records are ghosts after its end, and acknowledged
+/// records that are lost say LOST. The first cell of a leader epoch has its number.
 final class LogStripDrawing {
     private static final int FADED_CELLS = 2;
     private static final double[] FADE = {0.3, 0.6};
@@ -40,7 +42,6 @@ final class LogStripDrawing {
     private static final double NAME_BELOW = 6;
 
     private static final double HATCH_SHARE = 0.85;
-    private static final double LOW = 7;
     private static final double BEHIND_GAP = 8;
 
     private final DrawingBuilder drawing;
@@ -97,11 +98,8 @@ final class LogStripDrawing {
             return box.x() + (offset - window.from()) * cellPitch + air;
         }
 
-        /// The lower edge of this lane, for truncated records whose offsets are in use again.
-        Lane low() {
-            double height = Math.min(LOW, box.height());
-            Box edge = new Box(box.x(), box.bottom() - height, box.width(), height);
-            return new Lane(edge, cellPitch, log, longest, window, role, hue, on, signs);
+        Box cell(long offset) {
+            return new Box(x(offset), box.y(), cellWidth(), box.height());
         }
 
         /// Whether this log ends before the offsets that the window shows.
@@ -192,33 +190,42 @@ final class LogStripDrawing {
         }
     }
 
-    /// Frames a record that the user asked to see. A lost record is drawn again for it, at the
-    /// lower edge if its offset is in use again.
+    /// Frames a record that the user asked to see. A lost record is drawn again for it, at the end
+    /// of the log that has truncated it.
     private void wanted(Lane lane, long offset) {
         ReplicaView log = lane.log();
         boolean there = offset >= log.logStartOffset() && offset < log.logEndOffset();
-        Box cell = new Box(lane.x(offset), lane.box().y(), lane.cellWidth(), lane.box().height());
-        if (wanted.lost()) {
-            boolean held = there && look(lane, offset) == Shape.Look.LOST;
-            boolean cut = log.ghosts().stream().anyMatch(ghost -> isLost(ghost, offset));
-            if (!held && !cut) {
+        long column = offset;
+        if (wanted.lost() && !(there && look(lane, offset) == Shape.Look.LOST)) {
+            Optional<DeletedRecords> cut =
+                    log.ghosts().stream()
+                            .map(ghost -> DeletedRecords.of(ghost, log))
+                            .filter(deleted -> deleted.isLost(offset))
+                            .findFirst();
+            if (cut.isEmpty() || cut.get().columnOf(offset) >= lane.window().to()) {
                 return;
             }
-            if (!held) {
-                Box edge = there ? lane.low().box() : lane.box();
-                cell = new Box(cell.x(), edge.y(), cell.width(), edge.height());
-                Tint tint = Tint.of(Ink.DANGER);
-                drawing.add(
-                        new Shape.Cells(
-                                cell, lane.cellPitch(), 1, Shape.Look.LOST, tint, lane.on()));
-                lane.signs().addRecords(Shape.Look.LOST);
-            }
+            column = cut.get().columnOf(offset);
+            drawing.add(
+                    new Shape.Cells(
+                            lane.cell(column),
+                            lane.cellPitch(),
+                            1,
+                            Shape.Look.LOST,
+                            Tint.of(Ink.DANGER),
+                            lane.on()));
+            lane.signs().addRecords(Shape.Look.LOST);
         } else if (!there) {
             return;
         }
         drawing.add(
                 new Shape.Plate(
-                        cell.inset(-1.5), 3, null, Tint.of(Ink.ACCENT), 1.5, Shape.Dash.SOLID));
+                        lane.cell(column).inset(-1.5),
+                        3,
+                        null,
+                        Tint.of(Ink.ACCENT),
+                        1.5,
+                        Shape.Dash.SOLID));
     }
 
     private Shape.Look look(Lane lane, long offset) {
@@ -246,14 +253,10 @@ final class LogStripDrawing {
             double fade = FADE[(int) (from - lane.window().from())];
             tint = Tint.mix(tint.ink(), tint.share() * fade, lane.on());
         }
-        Box first = new Box(lane.x(from), lane.box().y(), lane.cellWidth(), lane.box().height());
+        Box first = lane.cell(from);
         drawing.add(
                 new Shape.Cells(first, lane.cellPitch(), (int) (to - from), look, tint, lane.on()));
         lane.signs().addRecords(look);
-        boolean isLast = lane.log().ghosts().stream().noneMatch(ghost -> isLost(ghost, to));
-        if (look == Shape.Look.LOST && to >= lane.log().logEndOffset() && isLast) {
-            word(lane, to);
-        }
     }
 
     private Tint tint(Lane lane, Shape.Look look) {
@@ -273,51 +276,36 @@ final class LogStripDrawing {
         return look == Shape.Look.OPEN ? 0.5 + palette.paleShare() / 2 : palette.paleShare();
     }
 
+    /// Draws the newest truncation that is still shown, or else names lost records at the log's
+    /// end.
     private void ghosts(Lane lane) {
-        ReplicaView log = lane.log();
-        long shownFrom = lane.window().from();
-        long shownTo = lane.window().to();
-        long end = Math.clamp(log.logEndOffset(), shownFrom, shownTo);
-        for (Ghost ghost : log.ghosts()) {
-            if (LogStripWindow.isShown(ghost, log, nowMs)) {
-                long from = ghost.range().from();
-                long to = ghost.range().to();
-                lowGhosts(lane.low(), ghost, Math.max(from, shownFrom), Math.min(to, end));
-                ghosts(lane, ghost, Math.max(from, end), Math.min(to, shownTo));
+        for (Ghost ghost : lane.log().ghosts().reversed()) {
+            if (LogStripWindow.isShown(ghost, lane.log(), nowMs)) {
+                ghosts(lane, DeletedRecords.of(ghost, lane.log()));
+                return;
             }
         }
-    }
-
-    /// They cover the lower edge of the cells that have their offsets now.
-    private void lowGhosts(Lane low, Ghost ghost, long first, long end) {
-        if (first < end) {
-            Box box = low.box();
-            double width = (end - first) * low.cellPitch() - CELL_GAP;
-            Box edge = new Box(low.x(first), box.y() - 1, width, box.height() + 1);
-            drawing.add(new Shape.Plate(edge, 0, low.on(), null, 0, Shape.Dash.SOLID));
-            ghosts(low, ghost, first, end);
+        long end = lane.log().logEndOffset();
+        if (end <= lane.window().to() && look(lane, end - 1) == Shape.Look.LOST) {
+            word(lane, end);
         }
     }
 
-    private void ghosts(Lane lane, Ghost ghost, long first, long end) {
+    private void ghosts(Lane lane, DeletedRecords deleted) {
+        long first = Math.max(deleted.place(), lane.window().from());
+        long end = Math.min(deleted.end(), lane.window().to());
         for (long from = first; from < end; ) {
-            boolean lost = isLost(ghost, from);
+            boolean lost = deleted.isLost(deleted.offsetAt(from));
             long to = from + 1;
-            while (to < end && isLost(ghost, to) == lost) {
+            while (to < end && deleted.isLost(deleted.offsetAt(to)) == lost) {
                 to++;
             }
             cells(lane, from, to, lost ? Shape.Look.LOST : Shape.Look.GHOST);
+            if (lost && to == end) {
+                word(lane, end);
+            }
             from = to;
         }
-    }
-
-    private static boolean isLost(Ghost ghost, long offset) {
-        for (Range lost : ghost.lost()) {
-            if (lost.contains(offset)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /// Writes LOST beside the cells, or below them when there is no room.

@@ -20,10 +20,8 @@ record LogStripWindow(long from, int cells) {
     private static final int PAGES_PER_LANE = 3;
 
     static LogStripWindow of(PartitionView partition, int cells, long nowMs) {
-        long start = Long.MAX_VALUE;
         long end = 0;
         for (ReplicaView log : partition.logs()) {
-            start = Math.min(start, log.logStartOffset());
             end = Math.max(end, log.logEndOffset());
             for (Ghost ghost : log.ghosts()) {
                 if (isShown(ghost, log, nowMs)) {
@@ -31,8 +29,15 @@ record LogStripWindow(long from, int cells) {
                 }
             }
         }
-        if (start == Long.MAX_VALUE || end - start <= cells) {
-            return new LogStripWindow(start == Long.MAX_VALUE ? 0 : start, cells);
+        return upTo(end, partition, cells);
+    }
+
+    /// @param end one past the last column that must be in the window
+    static LogStripWindow upTo(long end, PartitionView partition, int cells) {
+        long start =
+                partition.logs().stream().mapToLong(ReplicaView::logStartOffset).min().orElse(0);
+        if (end - start <= cells) {
+            return new LogStripWindow(start, cells);
         }
         if (partition.recordsPerSecond() >= GLIDE_PER_SECOND) {
             return new LogStripWindow(end - cells, cells);

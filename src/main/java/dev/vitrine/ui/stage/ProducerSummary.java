@@ -52,6 +52,11 @@ final class ProducerSummary {
                     CardPart.Line.wrapped(
                             drawing, failed, TextStyle.STRONG, Ink.DANGER_TEXT, width));
         }
+        if (results.lost() > 0) {
+            String lost = count(texts, StageText.LOST, results.lost());
+            parts.addAll(
+                    CardPart.Line.wrapped(drawing, lost, TextStyle.STRONG, Ink.DANGER_TEXT, width));
+        }
         return parts;
     }
 

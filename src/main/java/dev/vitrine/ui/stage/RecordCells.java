@@ -6,7 +6,6 @@ import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.lesson.file.StageText;
-import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -33,7 +32,10 @@ final class RecordCells {
     private static final double EDGE = 1.5;
     static final double WATERMARK_REACH = 4;
     private static final double WATERMARK_WIDTH = 2;
-    private static final double CUT_HEIGHT = 7;
+
+    /// How far truncated records lie below the row.
+    private static final double DROP = 5;
+
     private static final double OFFLINE_SHARE = 0.3;
 
     /// How much of a leader's cell has the hue for text. White letters are readable on it.
@@ -86,16 +88,17 @@ final class RecordCells {
             RecordRow row = contents.row(log, offset);
             cell(lane, offset, row, state(lane, offset, row));
         }
-        for (Ghost ghost : log.ghosts()) {
-            if (LogStripWindow.isShown(ghost, log, content.nowMs())) {
-                truncated(lane, ghost);
-            }
+        DeletedRecords deleted = DeletedRecords.of(lane.partition(), log, content.nowMs());
+        if (deleted != null) {
+            truncated(lane, deleted);
         }
         if (content.options().coloursEpochs()) {
             epochs(lane);
         }
         older(lane);
-        behind(lane, end);
+        if (deleted == null) {
+            behind(lane, end);
+        }
         watermark(lane);
         transactions.lastStableOffset(lane);
     }
@@ -139,7 +142,7 @@ final class RecordCells {
                 Ink ink = Ink.hueText(hueOf(lane, offset));
                 text(box, plain, Tint.of(ink), lane.on());
             }
-            case LOST, TRUNCATED -> crossed(lane, box, state);
+            case LOST, TRUNCATED -> struckOut(lane, box, row, state);
             case DELETED ->
                     drawing.add(
                             new Shape.Icon(
@@ -158,7 +161,7 @@ final class RecordCells {
         }
         highlight(lane, offset, box, state);
         offset(lane, offset);
-        fact(lane, offset, row, state, box);
+        fact(lane, "cell", offset, row, state, box);
     }
 
     /// A tombstone has a round top and stands on the ground.
@@ -223,14 +226,21 @@ final class RecordCells {
         return text.substring(0, length);
     }
 
-    private void crossed(RecordLane lane, Box box, State state) {
+    /// The text of the record with a line through it; a cross if the text is not known.
+    private void struckOut(RecordLane lane, Box box, @Nullable RecordRow row, State state) {
         boolean lost = state == State.LOST;
         Tint edge = Tint.of(lost ? Ink.DANGER : Ink.MUTED);
         Tint fill = lost ? Tint.mix(Ink.DANGER, 0.12, lane.on()) : lane.on();
         Shape.Dash dash = lost ? Shape.Dash.SOLID : Shape.Dash.DASHED;
         drawing.add(new Shape.Plate(box, RADIUS, fill, edge, EDGE, dash));
-        Tint cross = Tint.of(lost ? Ink.DANGER_TEXT : Ink.MUTED);
-        drawing.add(new Shape.Icon(Shape.Glyph.CROSS, box, cross));
+        Tint ink = Tint.of(lost ? Ink.DANGER_TEXT : Ink.MUTED);
+        if (row == null || RecordText.onCell(row).isEmpty()) {
+            drawing.add(new Shape.Icon(Shape.Glyph.CROSS, box, ink));
+        } else {
+            text(box, row, ink, fill);
+            double y = box.centreY();
+            drawing.add(new Shape.Line(box.x() + EDGE, y, box.right() - EDGE, y, 1, ink));
+        }
         lane.signs().addRecords(lost ? Shape.Look.LOST : Shape.Look.GHOST);
     }
 
@@ -284,7 +294,13 @@ final class RecordCells {
                 lane.on());
     }
 
-    private void fact(RecordLane lane, long offset, @Nullable RecordRow row, State state, Box box) {
+    private void fact(
+            RecordLane lane,
+            String what,
+            long offset,
+            @Nullable RecordRow row,
+            State state,
+            Box box) {
         String meaning =
                 switch (state) {
                     case COMMITTED, TOMBSTONE -> "";
@@ -303,7 +319,7 @@ final class RecordCells {
         String text = row == null ? "" : RecordText.onCell(row);
         drawing.add(
                 new DrawnElement(
-                        lane.id("cell", offset),
+                        lane.id(what, offset),
                         DrawnElement.Role.RECORD,
                         text,
                         state.name(),
@@ -317,35 +333,41 @@ final class RecordCells {
                 lane.partition().id().topic(), lane.partition().id().partition(), lane.node().id());
     }
 
-    /// Truncated records keep their cells for a while. If their offsets are in use again, they are
-    /// at the lower edge of the new records.
-    private void truncated(RecordLane lane, Ghost ghost) {
-        long to = Math.min(ghost.range().to(), lane.to());
-        for (long at = Math.max(ghost.range().from(), lane.first()); at < to; at++) {
-            long offset = at;
-            boolean lost = ghost.lost().stream().anyMatch(range -> range.contains(offset));
-            State state = lost ? State.LOST : State.TRUNCATED;
-            if (offset >= lane.log().logEndOffset()) {
-                cell(lane, offset, null, state);
-                continue;
-            }
-            Box cell = lane.cell(offset);
-            Box low = new Box(cell.x(), cell.bottom() - CUT_HEIGHT, cell.width(), CUT_HEIGHT);
-            Shape.Look look = lost ? Shape.Look.LOST : Shape.Look.GHOST;
-            drawing.add(new Shape.Plate(low, 0, lane.on(), null, 0, Shape.Dash.SOLID));
-            drawing.add(
-                    new Shape.Cells(low, lane.pitch(), 1, look, Tint.of(Ink.DANGER), lane.on()));
-            drawing.add(
-                    new DrawnElement(
-                            lane.id("cut", offset),
-                            DrawnElement.Role.RECORD,
-                            "",
-                            state.name(),
-                            say("Offset %s had another record, which was truncated", offset),
-                            low,
-                            subject(lane)));
-            lane.signs().addRecords(look);
+    /// Truncated records lie beside the row, with their number in place of offsets.
+    private void truncated(RecordLane lane, DeletedRecords deleted) {
+        long first = Math.max(deleted.place(), lane.first());
+        long end = Math.min(deleted.end(), lane.to());
+        for (long column = first; column < end; column++) {
+            long offset = deleted.offsetAt(column);
+            State state = deleted.isLost(offset) ? State.LOST : State.TRUNCATED;
+            RecordRow row = contents.truncatedRow(lane.log(), deleted.ghost(), offset);
+            Box cell = lane.cell(column);
+            Box box = new Box(cell.x() + EDGE, cell.y() + DROP, cell.width(), cell.height());
+            struckOut(lane, box, row, state);
+            highlight(lane, offset, box, state);
+            fact(lane, "cut", offset, row, state, box);
         }
+        if (first < end) {
+            countTruncated(lane, deleted, lane.x(first) + EDGE);
+        }
+    }
+
+    private void countTruncated(RecordLane lane, DeletedRecords deleted, double x) {
+        PanelTexts texts = content.options().texts();
+        long lost = deleted.lostCount();
+        String text =
+                lost > 0
+                        ? texts.say(StageText.LOST, NumberFormats.grouped(lost))
+                        : texts.say(StageText.TRUNCATED, NumberFormats.grouped(deleted.count()));
+        double top = lane.box().bottom() + RecordMeasures.READ;
+        Ink ink = lost > 0 ? Ink.DANGER_TEXT : Ink.MUTED;
+        double y = top + RecordMeasures.OFFSETS / 2 + EDGE;
+        double end = drawing.label(x, y, text, TextStyle.SMALL_STRONG, ink, lane.on());
+        Box box = new Box(x, top, end - x, RecordMeasures.OFFSETS);
+        String tip = say("truncated from this log");
+        drawing.add(
+                new DrawnElement(
+                        lane.id("deleted"), DrawnElement.Role.READING, text, "", tip, box));
     }
 
     /// How many older records have no cell.

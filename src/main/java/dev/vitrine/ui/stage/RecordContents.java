@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.model.RecordRow;
@@ -20,6 +21,11 @@ public interface RecordContents {
 
     /// Null while the record is unknown.
     @Nullable RecordRow row(ReplicaView log, long offset);
+
+    /// A record that was truncated from a log; null if it was not read before.
+    default @Nullable RecordRow truncatedRow(ReplicaView log, Ghost ghost, long offset) {
+        return null;
+    }
 
     /// Whether the log was read there and has no record at this offset.
     boolean isGap(ReplicaView log, long offset);

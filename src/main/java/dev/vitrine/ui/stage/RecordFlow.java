@@ -454,7 +454,8 @@ public final class RecordFlow {
                             produced.sent(),
                             known,
                             produced.failed(),
-                            produced.sent() - known - produced.failed());
+                            produced.sent() - known - produced.failed(),
+                            produced.lost());
         }
         if (totals != null && reads != null) {
             totals = new Consumed(reads.at(frameMs), totals.duplicates());

@@ -43,10 +43,11 @@ record RecordLane(
         long first = RecordMeasures.first(partition, measures.cells());
         int cells = measures.cells();
         int shift = 0;
-        if (RecordMeasures.end(partition) - first > cells) {
+        long reach = DeletedRecords.reach(partition, nowMs);
+        if (reach - first > cells) {
             shift = Math.min(NOTE_CELLS, cells - 1);
             cells -= shift;
-            LogStripWindow window = LogStripWindow.of(partition, cells, nowMs);
+            LogStripWindow window = LogStripWindow.upTo(reach, partition, cells);
             first = log.logEndOffset() <= window.from() ? window.of(log).from() : window.from();
         }
         return new RecordLane(

@@ -60,7 +60,8 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
         for (PartitionView partition : content.partitions()) {
             long end = end(partition);
             last = Math.max(last, end);
-            most = Math.max(most, end - first(partition, RECORDS));
+            long reach = DeletedRecords.reach(partition, content.nowMs());
+            most = Math.max(most, reach - first(partition, RECORDS));
         }
         double height = Math.floor(geometry.pitch() - around(content));
         double width = geometry.cards().getFirst().width() - 2 * PADDING + GAP;

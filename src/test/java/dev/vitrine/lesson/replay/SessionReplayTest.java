@@ -170,7 +170,7 @@ final class SessionReplayTest {
 
     private static Produced produced(Snapshot snapshot) {
         ClientView shop = snapshot.client("shop");
-        return shop == null || shop.produced() == null ? new Produced(0, 0, 0, 0) : shop.produced();
+        return shop == null || shop.produced() == null ? Produced.NOTHING : shop.produced();
     }
 
     private static long consumed(Snapshot snapshot) {

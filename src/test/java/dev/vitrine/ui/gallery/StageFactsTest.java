@@ -80,7 +80,7 @@ class StageFactsTest {
 
     /// A follower copies immediately what it had to truncate.
     @Test
-    void whatWasCutOffIsSeenBelowWhatTookItsPlace() {
+    void whatWasCutOffIsSeenAfterWhatTookItsPlace() {
         Exhibit cut =
                 LogsExhibits.all().stream()
                         .filter(each -> each.name().equals("acks-1-lost"))
@@ -97,7 +97,13 @@ class StageFactsTest {
                 .singleElement()
                 .satisfies(cells -> {
                     assertThat(cells.count()).isEqualTo(5);
-                    assertThat(cells.first().height()).isLessThan(8);
+                    assertThat(scene.shapes())
+                            .filteredOn(shape ->
+                                    shape instanceof Shape.Cells other
+                                            && other != cells
+                                            && other.first().y() == cells.first().y())
+                            .isNotEmpty()
+                            .allMatch(shape -> shape.bounds().right() <= cells.first().x());
                 });
     }
 

@@ -77,7 +77,8 @@ final class LogReadCache {
     @Nullable RecordRow row(long offset, int leaderEpoch) {
         for (Reading reading : byNode.values()) {
             RecordRow row = reading.row(offset);
-            RecordRow found = row == null ? reading.cutOff(offset) : row;
+            RecordRow found =
+                    row != null && row.leaderEpoch() == leaderEpoch ? row : reading.cutOff(offset);
             if (found != null && found.leaderEpoch() == leaderEpoch) {
                 return found;
             }

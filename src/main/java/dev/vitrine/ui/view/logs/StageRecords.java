@@ -1,6 +1,7 @@
 package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.model.RecordRow;
@@ -134,6 +135,11 @@ public final class StageRecords implements RecordContents {
         }
         // After a compaction the replicas differ in which records they still have.
         return log.compactedTo() > offset ? null : cache.row(offset, epoch);
+    }
+
+    @Override
+    public @Nullable RecordRow truncatedRow(ReplicaView log, Ghost ghost, long offset) {
+        return cache(log.id()).row(offset, ghost.epochAt(offset));
     }
 
     @Override
