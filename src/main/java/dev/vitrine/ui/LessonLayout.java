@@ -59,6 +59,7 @@ final class LessonLayout {
     private final BooleanProperty shown = new SimpleBooleanProperty(this, "shown");
     private final LatestCause cause = new LatestCause();
     private final BooleanProperty frozen = new SimpleBooleanProperty(this, "frozen");
+    private WelcomeAnswer welcome = new WelcomeAnswer();
     private @Nullable LessonPacing pacing;
 
     /// How long the picture has stood still so far, and since which frame it does now.
@@ -196,6 +197,7 @@ final class LessonLayout {
     /// @return keeps its time and the student at one pace
     LessonPacing begin(Session session) {
         frozen.set(false);
+        welcome = new WelcomeAnswer();
         LessonPacing begun = new LessonPacing(session.cluster().clock(), flow());
         begun.setShown(isShown());
         pacing = begun;
@@ -242,11 +244,26 @@ final class LessonLayout {
     void show(Snapshot next, long atMs) {
         snapshot = next;
         nowMs = atMs;
+        answerWelcome(next);
         if (isShown()) {
             stage.show(next, atMs);
             view.show(next, atMs);
             cause.take(next, model.phrasesProperty().get(), model.termsProperty().get(), frameMs);
         }
+    }
+
+    private void answerWelcome(Snapshot now) {
+        // The lesson is null while its cluster starts.
+        if (model.welcomeProperty().get() == null
+                || model.lessonProperty().get() == null
+                || model.phaseProperty().get() != Phase.RUNNING) {
+            return;
+        }
+        welcome.take(now)
+                .ifPresent(answer -> {
+                    model.narrationProperty().set(answer.brokers());
+                    model.explanationProperty().set(answer.orders());
+                });
     }
 
     /// The number of the change that the stage explains.

@@ -28,6 +28,9 @@ import dev.vitrine.ui.model.LessonModel.Ending;
 import dev.vitrine.ui.model.LessonModel.Missed;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -45,6 +48,8 @@ import java.util.stream.Collectors;
 /// A lesson in the window. Passes the player's events to the model and the student's input to the
 /// player.
 final class LessonPlay implements Audience {
+    private static final Logger LOG = LoggerFactory.getLogger(LessonPlay.class);
+
     private final Lesson lesson;
     private final LessonModel lessonModel;
     private final Supplier<Snapshot> cluster;
@@ -63,6 +68,9 @@ final class LessonPlay implements Audience {
     /// The lesson that teaches the answer to this step's question. Only used on the player's
     /// thread.
     private String repeat = "";
+
+    /// Whether the cluster has its topics and clients. Only used on the player's thread.
+    private boolean isReady;
 
     /// Completes when the lesson should do the rest of the student's turn.
     private volatile CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
@@ -140,7 +148,7 @@ final class LessonPlay implements Audience {
     }
 
     /// The player failed with an internal error.
-    void fail(RuntimeException fault) {
+    void fail(Throwable fault) {
         show(() ->
                 lessonModel.fail(
                         say("The lesson stopped with an internal error: %s", fault.getMessage())));
@@ -455,7 +463,18 @@ final class LessonPlay implements Audience {
     }
 
     @Override
+    public void onReady() {
+        isReady = true;
+    }
+
+    @Override
     public void onEnd(Outcome outcome) {
+        if (!isReady && !outcome.broken().isEmpty()) {
+            LOG.warn("\"{}\" did not start: {}", lesson.title(), outcome.broken());
+            show(() ->
+                    lessonModel.fail(say("The cluster did not start: %s", outcome.broken() + ".")));
+            return;
+        }
         show(() -> {
             if (outcome.broken().isEmpty()) {
                 lessonModel.finish();

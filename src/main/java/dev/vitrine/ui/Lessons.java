@@ -323,13 +323,7 @@ final class Lessons implements LessonPanel.Actions {
     private boolean start(Path id, int chapter, int step) {
         try {
             Lesson lesson = library.open(id);
-            model.phrasesProperty().set(text);
-            playing = id;
-            showWelcome(false);
-            started.run();
-            played = lesson;
-            begun = new StepPosition(Math.min(chapter, lesson.chapters().size()), step);
-            sessions.play(lesson, begun.chapter(), begun.step());
+            sessions.askBeforeEnd(() -> play(id, lesson, chapter, step));
             return true;
         } catch (LessonFileException e) {
             notifications.error(String.valueOf(e.getMessage()));
@@ -338,10 +332,22 @@ final class Lessons implements LessonPanel.Actions {
         }
     }
 
-    /// Replays the lesson up to a step, both from 1.
+    private void play(Path id, Lesson lesson, int chapter, int step) {
+        model.phrasesProperty().set(text);
+        playing = id;
+        showWelcome(false);
+        started.run();
+        played = lesson;
+        begun = new StepPosition(Math.min(chapter, lesson.chapters().size()), step);
+        sessions.play(lesson, begun.chapter(), begun.step());
+    }
+
+    /// Replays the lesson up to a step, both from 1. The first screen starts again.
     void goTo(int chapter, int step) {
         if (playing != null) {
             start(playing, chapter, step);
+        } else if (model.welcomeProperty().get() != null) {
+            sessions.askBeforeEnd(this::welcome);
         }
     }
 
@@ -365,9 +371,7 @@ final class Lessons implements LessonPanel.Actions {
 
     @Override
     public void goTo(int chapter) {
-        if (playing != null) {
-            start(playing, chapter);
-        }
+        goTo(chapter, 1);
     }
 
     /// Shows the first screen: a running cluster, one thing to press, and the way to the lessons.
@@ -383,7 +387,7 @@ final class Lessons implements LessonPanel.Actions {
             playing = null;
             model.phrasesProperty().set(text);
             showWelcome(true);
-            sessions.play(lesson, 1, 1);
+            sessions.playWelcome(lesson);
             return true;
         } catch (LessonFileException e) {
             notifications.error(String.valueOf(e.getMessage()));
@@ -431,6 +435,10 @@ final class Lessons implements LessonPanel.Actions {
 
     @Override
     public void leave() {
+        sessions.askBeforeEnd(this::playFreely);
+    }
+
+    private void playFreely() {
         left.run();
         playing = null;
         showWelcome(false);

@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.ui.panel.AboutSheet;
 import dev.vitrine.ui.panel.AddPopovers;
+import dev.vitrine.ui.panel.DiscardSheet;
 import dev.vitrine.ui.panel.KeysSheet;
 import dev.vitrine.ui.panel.TimingsSheet;
 
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
 final class Overlays {
     private final KeysSheet keys = new KeysSheet();
     private final AboutSheet about = new AboutSheet();
+    private final DiscardSheet discard = new DiscardSheet();
     private final TimingsSheet timings;
     private final AddPopovers forms;
 
@@ -25,7 +27,7 @@ final class Overlays {
     }
 
     List<Node> nodes() {
-        return List.of(keys, about, timings);
+        return List.of(keys, about, timings, discard);
     }
 
     void showKeys() {
@@ -50,13 +52,18 @@ final class Overlays {
         timings.setVisible(true);
     }
 
+    /// @param then runs if the user agrees to discard the cluster
+    void askToDiscard(Runnable then) {
+        discard.ask(then);
+    }
+
     boolean isFormOpen() {
         return forms.isOpen();
     }
 
     /// @return whether something was open
     boolean hide() {
-        boolean open = keys.hide() | about.hide() | timings.hide();
+        boolean open = keys.hide() | about.hide() | timings.hide() | discard.hide();
         return forms.hide() || open;
     }
 }

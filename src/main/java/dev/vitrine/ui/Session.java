@@ -149,7 +149,7 @@ final class Session implements AutoCloseable {
     ///
     /// @param audience called on the player's thread
     /// @param failed called there when the player fails with an internal error
-    synchronized void play(Audience audience, Consumer<RuntimeException> failed) {
+    synchronized void play(Audience audience, Consumer<Throwable> failed) {
         PlayerThread begun =
                 new PlayerThread(
                         player,
@@ -317,10 +317,11 @@ final class Session implements AutoCloseable {
         synchronized (this) {
             begun = thread;
         }
+        // First, because the lesson may wait for the end of an audit.
+        auditor.close();
         if (begun != null) {
             begun.close();
         }
-        auditor.close();
         player.close();
     }
 }

@@ -21,6 +21,8 @@ import dev.vitrine.ui.model.WindowModel;
 import javafx.application.Platform;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -40,6 +42,8 @@ import java.util.stream.Collectors;
 ///                        └──► a run from a file ◄──┘
 /// ```
 final class Sessions {
+    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+
     /// Differences between a fork and its original run that are listed.
     private static final int DIFFERENCES_SHOWN = 4;
 
@@ -63,6 +67,10 @@ final class Sessions {
 
     private @Nullable LessonLayout lessonLayout;
 
+    /// Null while no cluster runs, and for one whose data is kept.
+    private @Nullable OwnChanges changes;
+
+    private Consumer<Runnable> discardQuestion = Runnable::run;
     private TimingPreset freePlay = TimingPreset.CLASSROOM;
 
     Sessions(
@@ -93,6 +101,34 @@ final class Sessions {
     /// @param lessonLayout shows lessons
     void setLessonLayout(LessonLayout lessonLayout) {
         this.lessonLayout = lessonLayout;
+        lessonLayout
+                .shownProperty()
+                .subscribe(isShown -> {
+                    if (changes != null) {
+                        changes.setExploring(!isShown);
+                    }
+                });
+    }
+
+    /// @param question asks the user, and runs its argument if the user agrees
+    void setDiscardQuestion(Consumer<Runnable> question) {
+        discardQuestion = question;
+    }
+
+    /// Runs something that ends the running cluster. Asks first if the user's own work would be
+    /// deleted with it.
+    void askBeforeEnd(Runnable ending) {
+        boolean hasWork =
+                changes != null
+                        && (changes.exist()
+                                || travel.branches().running().origin() != null
+                                || pulse.now().topics().stream()
+                                        .anyMatch(Snapshot.TopicView::isFedFromOutside));
+        if (hasWork) {
+            discardQuestion.accept(ending);
+        } else {
+            ending.run();
+        }
     }
 
     /// Ends the running cluster and shows a run from a file.
@@ -127,7 +163,7 @@ final class Sessions {
                 started -> started.play(new FreePlay(null, this::showErrors), this::failed));
     }
 
-    private void failed(RuntimeException fault) {
+    private void failed(Throwable fault) {
         Platform.runLater(notifications::progressEnded);
         showErrors(
                 List.of(say("The cluster stopped with an internal error: %s", fault.getMessage())));
@@ -160,6 +196,13 @@ final class Sessions {
                         chapter == 1 && step == 1
                                 ? begun
                                 : shortcut(started, begun, chapter, step));
+    }
+
+    /// Plays the first screen.
+    void playWelcome(Lesson lesson) {
+        lessonModel.challenge().leave();
+        bar.breadcrumbOfLesson(lesson.title());
+        playLesson(lesson, timingsOf(lesson), null, (_, begun) -> new WelcomePlay(begun));
     }
 
     /// Starts a challenge.
@@ -382,7 +425,22 @@ final class Sessions {
                         then.accept(started);
                     }
                 },
-                notifications::failed);
+                failure -> {
+                    LOG.warn("The cluster did not start", failure.getCause());
+                    if (mine == sessionSwitch.latest()) {
+                        notStarted(failure);
+                    }
+                });
+    }
+
+    /// A lesson says it until the user tries again.
+    private void notStarted(Exception failure) {
+        if (lessonModel.phaseProperty().get() == LessonModel.Phase.IDLE) {
+            notifications.failed(failure);
+        } else {
+            notifications.progressEnded();
+            lessonModel.fail(say("The cluster did not start: %s", failure.getMessage()));
+        }
     }
 
     /// Detaches the window from the running cluster.
@@ -390,6 +448,7 @@ final class Sessions {
     /// @return the number of the next request
     private int leave() {
         current.replace(null);
+        changes = null;
         if (play != null) {
             play.leave();
             play = null;
@@ -404,6 +463,10 @@ final class Sessions {
         started.record(travel.branches().running().recording());
         current.replace(started);
         if (isNew) {
+            changes =
+                    new OwnChanges(
+                            started.player().executor().actionLog(),
+                            !Objects.requireNonNull(lessonLayout).isShown());
             travel.branches()
                     .running()
                     .setScript(

@@ -196,6 +196,7 @@ final class VitrineWindow implements AutoCloseable {
                         glossaryPanel(),
                         notifications::cover);
         sessions.setLessonLayout(lessonLayout);
+        sessions.setDiscardQuestion(overlays::askToDiscard);
         timeBar.onSaveActions(own::saveActions);
         panels =
                 new Panels(

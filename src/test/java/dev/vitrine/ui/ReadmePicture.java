@@ -27,7 +27,7 @@ final class ReadmePicture {
         try (OpenWindow open = OpenWindow.with(FIRST_START, preferences, lessons)) {
             Await.until("one control pulses", () -> pulsing(open).isPresent());
             open.clickOn(open.window().layout().stage(), Fx.on(() -> pulsing(open).orElseThrow()));
-            Await.until("who took over", () -> !text(open, "#who-took-over").isEmpty());
+            Await.until("who took over", () -> text(open, "#sentence").startsWith("Orders lost"));
             Picture.write(
                     Fx.on(() ->
                             PictureExport.of(open.window().scene(), open.window().appearance())),

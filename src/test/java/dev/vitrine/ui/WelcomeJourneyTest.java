@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.WindowPreferences.Layout;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.control.Labeled;
@@ -13,6 +14,8 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,7 +47,21 @@ final class WelcomeJourneyTest {
                     () ->
                             text(open, "#who-took-over")
                                     .matches("Broker 2 .* now leads orders-1\\."));
-            assertThat(Fx.on(() -> text(open, "#sentence"))).startsWith("Orders lost: 0.");
+            awaitText(open, "#sentence", "Orders lost: 0. The kitchen goes on cooking.");
+            assertThat(Fx.on(() -> text(open, "#own-brokers")))
+                    .contains("Vitrine's own", "Apache Kafka 4.4", "not affiliated");
+
+            open.clickOn(open.window().layout().stage(), "kill-1");
+            awaitText(
+                    open,
+                    "#who-took-over",
+                    "2 of 3 brokers are down. That is too many: only a majority can choose new"
+                            + " leaders.");
+            assertThat(Fx.on(() -> text(open, "#sentence")))
+                    .isEqualTo("The kitchen waits for orders. Press ↻ to start a broker again.");
+            open.clickOn(open.window().layout().stage(), "restart-2");
+            awaitText(open, "#sentence", "Orders lost: 0. The kitchen goes on cooking.");
+            assertThat(Fx.on(() -> text(open, "#who-took-over"))).startsWith("Broker 1 is down.");
 
             Session session = open.session();
             open.robot.clickOn("#explore");
@@ -80,6 +97,55 @@ final class WelcomeJourneyTest {
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
             assertThat(Fx.on(() -> open.window().layout().isShown())).isFalse();
         }
+    }
+
+    @Test
+    void welcomeThatDoesNotStartSaysWhyAndCanBeTriedAgain() throws IOException {
+        String good = Files.readString(LESSONS.welcome().orElseThrow());
+        String rate = "\"recordsPerSecond\": 2,";
+        Path file = home.resolve("welcome.json");
+        Files.writeString(
+                file,
+                good.replace(rate, rate + "\"settings\": {\"security.protocol\": \"SASL_SSL\"},"));
+        LessonLibrary broken = new LessonLibrary(home, LessonLibrary.ENGLISH);
+        try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), broken)) {
+            Await.until(
+                    "the reason",
+                    () ->
+                            text(open, "#ending .v-sentence")
+                                    .matches("(?s)The cluster did not start: .*shop.*"));
+
+            Files.writeString(file, good);
+            open.press("#start-again");
+            Await.until("one control pulses", () -> control(open).isPresent());
+        }
+    }
+
+    @Test
+    void ownWorkIsDiscardedOnlyIfTheUserAgrees() {
+        try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
+            Await.until("one control pulses", () -> control(open).isPresent());
+            open.robot.clickOn("#explore");
+            Await.until("all panels", () -> open.window().stage().isVisible());
+            Session session = open.session();
+            session.create(new Forms.Topic("mine", 1, 1, 1));
+
+            open.press("#leave-lesson");
+            assertThat(Fx.on(open.window()::session)).isSameAs(session);
+            assertThat(Fx.on(() -> open.node("#discard-sheet").isVisible())).isTrue();
+            open.robot.type(KeyCode.SPACE);
+            Await.until("the end of the question", () -> !open.node("#discard-sheet").isVisible());
+            assertThat(open.session()).isSameAs(session);
+
+            open.press("#leave-lesson");
+            open.press("#discard-cluster");
+            Await.until("another cluster", () -> open.window().session() != null);
+            assertThat(open.session()).isNotSameAs(session);
+        }
+    }
+
+    private static void awaitText(OpenWindow open, String id, String wanted) {
+        Await.until(wanted, () -> text(open, id).equals(wanted));
     }
 
     private boolean isLeftInExplore() {

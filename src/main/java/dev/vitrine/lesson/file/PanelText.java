@@ -104,6 +104,11 @@ public enum PanelText {
     START_LESSON("Start “%s”"),
     GO_ON_WITH("Go on with “%s”"),
     WELCOME_BACK("Welcome back."),
+    BROKERS_START("The brokers are starting …"),
+    OWN_BROKERS(
+            "The brokers are Vitrine's own. They speak Kafka's protocol and are compared with"
+                    + " Apache Kafka 4.4. Vitrine is not affiliated with the Apache Software"
+                    + " Foundation."),
     ALL_LESSONS("All %d lessons"),
     MINUTES("%d minutes"),
     WORDS("Words"),

@@ -105,7 +105,8 @@ final class LessonStrip extends Strip {
         boolean isNewQuestion = asked != null && asked.waits() && !isShown(asked);
         shown = now;
         boolean hadFocus = getScene() != null && isPart(getScene().getFocusOwner());
-        text.getChildren().setAll(parts(asked, turn));
+        Welcome welcome = model.welcomeProperty().get();
+        text.getChildren().setAll(welcome == null ? parts(asked, turn) : parts(welcome, turn));
         if (isNewQuestion && asked.choices().isEmpty()) {
             number.clear();
             number.requestFocus();
@@ -147,28 +148,18 @@ final class LessonStrip extends Strip {
             String said = say(PanelText.YOU_SAID, textOf(asked));
             parts.add(line(said, LessonStyles.HINT, "you-said"));
         }
-        boolean isWelcome = model.welcomeProperty().get() != null;
-        if (!explanation.isEmpty() && isWelcome && !model.causeProperty().get().isEmpty()) {
-            parts.add(line(model.causeProperty().get(), LessonStyles.SENTENCE, "who-took-over"));
-        }
         if (!explanation.isEmpty()) {
             parts.add(glossary.text(explanation, LessonStyles.SENTENCE, "sentence", linked));
             return parts;
         }
-        Welcome welcome = model.welcomeProperty().get();
-        if (welcome != null && !welcome.isFirst()) {
-            String back = say(PanelText.WELCOME_BACK);
-            parts.add(glossary.text(back, LessonStyles.SENTENCE, "sentence", linked));
-        } else if (!model.narrationProperty().get().isEmpty()
+        if (!model.narrationProperty().get().isEmpty()
                 && (asked == null || asked.right() == null)) {
             String narration = model.narrationProperty().get();
             parts.add(glossary.text(narration, LessonStyles.SENTENCE, "sentence", linked));
         }
         if (turn != null) {
             parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
-            if (model.welcomeProperty().get() == null) {
-                parts.add(line(say(PanelText.OR_SPACE), LessonStyles.HINT, "or-space"));
-            }
+            parts.add(line(say(PanelText.OR_SPACE), LessonStyles.HINT, "or-space"));
         } else if (asked != null && asked.waits()) {
             parts.add(glossary.text(asked.text(), LessonStyles.QUESTION, "question-text", linked));
             parts.add(answers(asked));
@@ -176,6 +167,28 @@ final class LessonStrip extends Strip {
             String wait = say(PanelText.WAITING_FOR, model.waitsForProperty().get());
             parts.add(line(wait, LessonStyles.HINT, "waits-for"));
         }
+        return parts;
+    }
+
+    /// The first screen: what to do, or what came of it, and what Vitrine is.
+    private List<Node> parts(Welcome welcome, @Nullable Turn turn) {
+        List<Node> parts = new ArrayList<>();
+        Set<Term> linked = EnumSet.noneOf(Term.class);
+        String narration = model.narrationProperty().get();
+        String explanation = model.explanationProperty().get();
+        if (!explanation.isEmpty()) {
+            parts.add(line(narration, LessonStyles.SENTENCE, "who-took-over"));
+            parts.add(glossary.text(explanation, LessonStyles.SENTENCE, "sentence", linked));
+        } else if (narration.isEmpty()) {
+            parts.add(line(say(PanelText.BROKERS_START), LessonStyles.SENTENCE, "waits-for"));
+        } else {
+            String first = welcome.isFirst() ? narration : say(PanelText.WELCOME_BACK);
+            parts.add(glossary.text(first, LessonStyles.SENTENCE, "sentence", linked));
+            if (turn != null) {
+                parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
+            }
+        }
+        parts.add(line(say(PanelText.OWN_BROKERS), LessonStyles.HINT, "own-brokers"));
         return parts;
     }
 
@@ -258,7 +271,7 @@ final class LessonStrip extends Strip {
             }
         }
         String cause = model.causeProperty().get();
-        if (!cause.isEmpty() && !lines.contains(cause)) {
+        if (!cause.isEmpty() && model.welcomeProperty().get() == null) {
             lines.add(cause);
         }
         Question asked = model.questionProperty().get();
