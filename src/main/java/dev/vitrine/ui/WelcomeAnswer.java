@@ -90,7 +90,7 @@ final class WelcomeAnswer {
             int voters = quorum.voters().size();
             return new Text(
                     say(
-                            "%s of %s brokers are down. That is too many: only a majority can"
+                            "%s of %s brokers down is too many: only a majority can"
                                     + " choose new leaders.",
                             voters - quorum.votersUp(), voters),
                     kitchen(cooks) + " " + say("Press ↻ to start a broker again."));
@@ -168,7 +168,7 @@ final class WelcomeAnswer {
         List<Integer> complete = new ArrayList<>(partition.isr());
         complete.addAll(partition.elr());
         return !complete.isEmpty() && down.containsAll(complete)
-                ? say("%s waits for it: the others may lack some orders.", partition.id())
+                ? say("Nobody takes over %s: the others may lack orders.", partition.id())
                 : say("%s has no leader yet.", partition.id());
     }
 

@@ -55,7 +55,7 @@ final class WelcomeJourneyTest {
             awaitText(
                     open,
                     "#who-took-over",
-                    "2 of 3 brokers are down. That is too many: only a majority can choose new"
+                    "2 of 3 brokers down is too many: only a majority can choose new"
                             + " leaders.");
             assertThat(Fx.on(() -> text(open, "#sentence")))
                     .isEqualTo("The kitchen waits for orders. Press ↻ to start a broker again.");

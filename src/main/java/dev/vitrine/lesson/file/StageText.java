@@ -25,6 +25,7 @@ public enum StageText {
     STORED("%s stored"),
     UNANSWERED("%s waiting for an answer"),
     FAILED("%s failed"),
+    LOST_UNNOTICED("%s lost without an error"),
     LOST("%s lost"),
     TRUNCATED("%s deleted"),
 

@@ -53,7 +53,7 @@ final class ProducerSummary {
                             drawing, failed, TextStyle.STRONG, Ink.DANGER_TEXT, width));
         }
         if (results.lost() > 0) {
-            String lost = count(texts, StageText.LOST, results.lost());
+            String lost = count(texts, StageText.LOST_UNNOTICED, results.lost());
             parts.addAll(
                     CardPart.Line.wrapped(drawing, lost, TextStyle.STRONG, Ink.DANGER_TEXT, width));
         }
