@@ -265,6 +265,7 @@ final class TransactionLoop {
     }
 
     private long initProducerId() {
+        int begunBefore = outcomes.begunCount();
         ask(
                 coordinator,
                 ApiKeys.INIT_PRODUCER_ID,
@@ -284,7 +285,7 @@ final class TransactionLoop {
                         epoch = answer.producerEpoch();
                         needsNewEpoch = false;
                         client.promises.onProducerId(transactionalId, producerId);
-                        outcomes.sessionBegan(transactionalId);
+                        outcomes.sessionBegan(producer(), begunBefore);
                         batches.sessionBegan(producerId, epoch);
                         work.sessionBegan();
                         become(isRetiring ? Phase.RETIRED : Phase.IDLE);
@@ -311,7 +312,7 @@ final class TransactionLoop {
         plan = next;
         commits = next.commits();
         rounds.addAll(next.rounds());
-        transaction = outcomes.begin(transactionalId);
+        transaction = outcomes.begin(producer());
         become(Phase.ADDING);
         return notBeforeMs;
     }

@@ -32,7 +32,7 @@ final class TransactionOutcomes {
 
     /// A transaction as its producer sees it.
     static final class Transaction {
-        private final String transactionalId;
+        private final TransactionMessages.Producer producer;
         private final int number;
 
         /// The ids of its records, by partition.
@@ -50,8 +50,8 @@ final class TransactionOutcomes {
         /// Where the logs have a marker for it: whether that commits.
         private final Map<TopicPartition, Boolean> markers = new TreeMap<>();
 
-        private Transaction(String transactionalId, int number) {
-            this.transactionalId = transactionalId;
+        private Transaction(TransactionMessages.Producer producer, int number) {
+            this.producer = producer;
             this.number = number;
         }
 
@@ -61,7 +61,7 @@ final class TransactionOutcomes {
 
         @Override
         public String toString() {
-            return "transaction " + number + " of " + transactionalId + " " + markers;
+            return "transaction " + number + " of " + producer.transactionalId() + " " + markers;
         }
     }
 
@@ -131,8 +131,8 @@ final class TransactionOutcomes {
 
     // ---- producers ------------------------------------------------------------------------------
 
-    Transaction begin(String transactionalId) {
-        Transaction next = new Transaction(transactionalId, transactions.size());
+    Transaction begin(TransactionMessages.Producer producer) {
+        Transaction next = new Transaction(producer, transactions.size());
         transactions.add(next);
         return next;
     }
@@ -168,11 +168,24 @@ final class TransactionOutcomes {
         fencedCount++;
     }
 
-    /// A producer session began. No earlier session of the transactional id can commit now.
-    void sessionBegan(String transactionalId) {
-        transactions.stream()
-                .filter(each -> each.transactionalId.equals(transactionalId))
-                .forEach(each -> each.isFenced = true);
+    /// How many transactions have begun.
+    int begunCount() {
+        return transactions.size();
+    }
+
+    /// A producer session began. No earlier session of the transactional id can commit now. The
+    /// answer can be slow, so that a later session has begun a transaction already.
+    ///
+    /// @param begunBefore the [#begunCount] when the producer asked
+    void sessionBegan(TransactionMessages.Producer session, int begunBefore) {
+        for (Transaction each : transactions) {
+            if (each.producer.transactionalId().equals(session.transactionalId())) {
+                each.isFenced |= 
+                        each.producer.id() == session.id()
+                                ? each.producer.epoch() < session.epoch()
+                                : each.number < begunBefore;
+            }
+        }
     }
 
     // ---- logs -----------------------------------------------------------------------------------
