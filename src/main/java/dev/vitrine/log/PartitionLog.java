@@ -571,6 +571,12 @@ public final class PartitionLog implements AutoCloseable {
         return producer != null && producer.isInTransaction() && producer.epoch() == epoch;
     }
 
+    /// Whether the log has seen a higher epoch of a producer.
+    public boolean isFenced(long producerId, short epoch) {
+        ProducerState producer = producers.get(producerId);
+        return producer != null && epoch < producer.epoch();
+    }
+
     /// How many markers a producer got since the log was opened.
     public int transactionsEnded(long producerId) {
         ProducerState producer = producers.get(producerId);

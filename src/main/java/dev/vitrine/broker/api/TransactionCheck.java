@@ -1,5 +1,6 @@
 package dev.vitrine.broker.api;
 
+import dev.vitrine.log.PartitionLog;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.replica.Partition;
@@ -46,25 +47,33 @@ final class TransactionCheck {
     void run(ProducerClaim claim, Partition partition, Client client, Consumer<Errors> then) {
         boolean adds = client == Client.LEAVES_ADDING;
         long producerId = claim.producerId();
-        if (!adds && !isEnabled() || partition.log().isInTransaction(producerId, claim.epoch())) {
+        PartitionLog log = partition.log();
+        if (!adds && !isEnabled() || log.isInTransaction(producerId, claim.epoch())) {
             then.accept(Errors.NONE);
             return;
         }
-        int ended = partition.log().transactionsEnded(producerId);
+        if (log.isFenced(producerId, claim.epoch())) {
+            then.accept(Errors.INVALID_PRODUCER_EPOCH);
+            return;
+        }
+        int ended = log.transactionsEnded(producerId);
         verification.verify(
                 claim,
                 new TopicPartition(
                         partition.assignment().topic(), partition.assignment().partition()),
                 adds,
                 error -> {
-                    // A marker that came in between has ended the transaction. With the newer
-                    // protocol it can be that of the transaction before, and the epoch tells.
-                    boolean isOver =
-                            !adds && partition.log().transactionsEnded(producerId) != ended;
-                    then.accept(
-                            error == Errors.NONE && isOver
-                                    ? Errors.INVALID_TXN_STATE
-                                    : errorFor(error, client));
+                    if (error != Errors.NONE) {
+                        then.accept(errorFor(error, client));
+                    } else if (log.isFenced(producerId, claim.epoch())) {
+                        then.accept(Errors.INVALID_PRODUCER_EPOCH);
+                    } else if (!adds && log.transactionsEnded(producerId) != ended) {
+                        // A marker that came in between has ended the transaction. With the newer
+                        // protocol it can be that of the transaction before, and the epoch tells.
+                        then.accept(Errors.INVALID_TXN_STATE);
+                    } else {
+                        then.accept(Errors.NONE);
+                    }
                 });
     }
 
