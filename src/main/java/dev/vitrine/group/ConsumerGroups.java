@@ -413,11 +413,7 @@ final class ConsumerGroups {
                         throw new GroupRequestException(
                                 Errors.NON_EMPTY_GROUP, Errors.NON_EMPTY_GROUP.message());
                     }
-                    GroupOffsets offsets = shard.offsets(groupId);
-                    List<GroupRecord> records = new ArrayList<>();
-                    if (offsets != null) {
-                        records.addAll(offsets.tombstones(groupId, (_, _) -> true));
-                    }
+                    List<GroupRecord> records = new ArrayList<>(shard.tombstones(groupId, _ -> true));
                     records.addAll(group.tombstones());
                     return new Decision<>(records, true, () -> events.deleted(groupId, why));
                 },

@@ -1,7 +1,7 @@
 package dev.vitrine.group;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.group.GroupRecord.OffsetCommitted;
-import dev.vitrine.group.GroupRecord.OffsetForgotten;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 
 /// A group's committed offsets, and its writes that are not committed yet.
 final class GroupOffsets {
@@ -118,21 +117,11 @@ final class GroupOffsets {
         }
     }
 
-    /// The tombstones for the offsets of the chosen partitions, committed or in flight.
-    List<GroupRecord> tombstones(String group, BiPredicate<String, Integer> chosen) {
-        TreeMap<String, TreeSet<Integer>> known = new TreeMap<>();
-        committed.forEach((topic, p) ->
-                known.computeIfAbsent(topic, _ -> new TreeSet<>()).addAll(p.keySet()));
-        inFlight.forEach((topic, p) ->
-                known.computeIfAbsent(topic, _ -> new TreeSet<>()).addAll(p.keySet()));
-        List<GroupRecord> tombstones = new ArrayList<>();
-        known.forEach((topic, partitions) -> {
-            for (int partition : partitions) {
-                if (chosen.test(topic, partition)) {
-                    tombstones.add(new OffsetForgotten(group, topic, partition));
-                }
-            }
-        });
-        return tombstones;
+    /// The partitions with an offset that is committed or in flight; some may be there twice.
+    List<TopicPartition> partitions() {
+        List<TopicPartition> known = new ArrayList<>();
+        committed.forEach((topic, all) -> all.keySet().forEach(p -> known.add(new TopicPartition(topic, p))));
+        inFlight.forEach((topic, all) -> all.keySet().forEach(p -> known.add(new TopicPartition(topic, p))));
+        return known;
     }
 }

@@ -1,5 +1,6 @@
 package dev.vitrine.group;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Reason;
 import dev.vitrine.group.GroupRecord.GroupForgotten;
@@ -9,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -53,7 +53,7 @@ final class OffsetDeletions {
             reply.accept(OffsetDeleteResult.rejected(Errors.COORDINATOR_NOT_AVAILABLE));
             return;
         }
-        TreeMap<String, TreeSet<Integer>> chosen = new TreeMap<>();
+        TreeSet<TopicPartition> chosen = new TreeSet<>();
         List<OffsetDeleteResult.Topic> topics = new ArrayList<>();
         for (OffsetDelete.Topic topic : request.topics()) {
             boolean read = group.isSubscribedTo(topic.name());
@@ -62,7 +62,7 @@ final class OffsetDeletions {
             for (int p : topic.partitions()) {
                 partitions.add(new OffsetDeleteResult.Partition(p, error));
                 if (!read) {
-                    chosen.computeIfAbsent(topic.name(), _ -> new TreeSet<>()).add(p);
+                    chosen.add(new TopicPartition(topic.name(), p));
                 }
             }
             topics.add(new OffsetDeleteResult.Topic(topic.name(), partitions));
@@ -71,7 +71,7 @@ final class OffsetDeletions {
         forget(
                 shard,
                 request.groupId(),
-                tombstones(shard, request.groupId(), chosen),
+                shard.tombstones(request.groupId(), chosen::contains),
                 BY_REQUEST,
                 error ->
                         reply.accept(
@@ -94,19 +94,6 @@ final class OffsetDeletions {
             }
             case null -> Errors.GROUP_ID_NOT_FOUND;
         };
-    }
-
-    private static List<GroupRecord> tombstones(
-            Shard shard, String groupId, TreeMap<String, TreeSet<Integer>> chosen) {
-        GroupOffsets offsets = shard.offsets(groupId);
-        return offsets == null
-                ? List.of()
-                : offsets.tombstones(
-                        groupId,
-                        (topic, p) -> {
-                            TreeSet<Integer> partitions = chosen.get(topic);
-                            return partitions != null && partitions.contains(p);
-                        });
     }
 
     /// Deletes an empty group and its offsets.
@@ -133,10 +120,7 @@ final class OffsetDeletions {
             done.accept(Errors.NON_EMPTY_GROUP);
             return;
         }
-        GroupOffsets offsets = shard.offsets(groupId);
-        List<GroupRecord> tombstones =
-                offsets == null ? List.of() : offsets.tombstones(groupId, (_, _) -> true);
-        end(shard, group, tombstones, BY_REQUEST, done);
+        end(shard, group, shard.tombstones(groupId, _ -> true), BY_REQUEST, done);
     }
 
     // ---- with their topic -----------------------------------------------------------------------
@@ -144,12 +128,8 @@ final class OffsetDeletions {
     /// Deletes the offsets of a deleted topic. No client waits for an answer.
     void onTopicDeleted(Shard shard, String topic) {
         for (String groupId : List.copyOf(shard.groups.keySet())) {
-            GroupOffsets offsets = shard.offsets(groupId);
-            if (offsets != null) {
-                List<GroupRecord> tombstones =
-                        offsets.tombstones(groupId, (t, _) -> t.equals(topic));
-                forget(shard, groupId, tombstones, TOPIC_DELETED, _ -> {});
-            }
+            List<GroupRecord> tombstones = shard.tombstones(groupId, each -> each.topic().equals(topic));
+            forget(shard, groupId, tombstones, TOPIC_DELETED, _ -> {});
         }
     }
 

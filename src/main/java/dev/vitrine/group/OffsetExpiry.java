@@ -13,7 +13,8 @@ import java.util.OptionalLong;
 ///
 /// It checks all groups at regular intervals. An offset expires `offsets.retention.minutes` after
 /// its last use ([Group#unusedSinceMs]), unless the group reads the topic. If the commit requested
-/// its own retention time (OffsetCommit 2 to 4), that time applies instead.
+/// its own retention time (OffsetCommit 2 to 4), that time applies instead. An open transaction
+/// keeps its group, and the offsets of the partitions for which it has new ones.
 final class OffsetExpiry {
     /// The maximum number of offsets of a group that expire in one check, so that their tombstones
     /// fit into a batch. The others expire in the next check.
@@ -34,15 +35,13 @@ final class OffsetExpiry {
 
     void sweep(Shard shard) {
         for (Group group : List.copyOf(shard.groups.values())) {
-            if (shard.transactional.hasGroup(group.groupId())) {
-                continue;
-            }
+            boolean mayEnd = shard.transactional.partitions(group.groupId()).isEmpty();
             GroupOffsets offsets = shard.offsets(group.groupId());
-            if (offsets == null) {
+            if (offsets == null && mayEnd) {
                 endIfEmpty(shard, group, List.of());
-            } else if (offsets.writesInFlight() == 0) {
-                List<GroupRecord> expired = expired(group, offsets);
-                if (expired.size() == offsets.size() && group.isEmpty()) {
+            } else if (offsets != null && offsets.writesInFlight() == 0) {
+                List<GroupRecord> expired = expired(shard, group, offsets);
+                if (mayEnd && expired.size() == offsets.size() && group.isEmpty()) {
                     endIfEmpty(shard, group, expired);
                 } else {
                     deletions.forget(shard, group.groupId(), expired, UNUSED, _ -> {});
@@ -67,7 +66,7 @@ final class OffsetExpiry {
         }
     }
 
-    private List<GroupRecord> expired(Group group, GroupOffsets offsets) {
+    private List<GroupRecord> expired(Shard shard, Group group, GroupOffsets offsets) {
         List<GroupRecord> expired = new ArrayList<>();
         offsets.all()
                 .forEach((topic, partitions) -> {
@@ -75,7 +74,7 @@ final class OffsetExpiry {
                         return;
                     }
                     partitions.forEach((p, offset) -> {
-                        if (expired.size() < TOMBSTONES_MAX && isOver(group, offset)) {
+                        if (expired.size() < TOMBSTONES_MAX && isOver(group, offset) && !shard.transactional.isOpen(group.groupId(), topic, p)) {
                             expired.add(new OffsetForgotten(group.groupId(), topic, p));
                         }
                     });

@@ -87,14 +87,9 @@ final class OffsetRequests {
 
     /// A transaction with offsets has ended.
     void onTransactionEnded(Shard shard, long producerId, boolean committed) {
-        List<OffsetCommitted> ended = shard.transactional.end(producerId);
-        if (!committed) {
-            return;
-        }
-        if (shard.state() == Shard.State.LOADING) {
-            ended.forEach(each -> shard.replay(each, clock.dateMs()));
-        } else {
-            apply(shard, List.copyOf(ended));
+        List<OffsetCommitted> counting = shard.replayMarker(producerId, committed, clock.dateMs());
+        if (shard.state() != Shard.State.LOADING) {
+            counting.forEach(this::emit);
         }
     }
 
@@ -195,15 +190,13 @@ final class OffsetRequests {
         for (GroupRecord record : records) {
             shard.replay(record, clock.dateMs());
             if (record instanceof OffsetCommitted r) {
-                events.committed(
-                        r.group(),
-                        r.topic(),
-                        r.partition(),
-                        r.offset(),
-                        r.commitTimestampMs(),
-                        false);
+                emit(r);
             }
         }
+    }
+
+    private void emit(OffsetCommitted r) {
+        events.committed(r.group(), r.topic(), r.partition(), r.offset(), r.commitTimestampMs(), false);
     }
 
     /// Replaces the result of the partitions whose write failed. The others keep their own error.

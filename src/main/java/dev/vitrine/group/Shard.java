@@ -1,5 +1,8 @@
 package dev.vitrine.group;
 
+import dev.vitrine.event.TopicPartition;
+import java.util.function.Predicate;
+import java.util.TreeSet;
 import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.CoordinatorShard;
 import dev.vitrine.coordinator.TransactionalProducer;
@@ -81,6 +84,20 @@ final class Shard extends CoordinatorShard {
         }
     }
 
+    /// The tombstones for a group's offsets of the chosen partitions: those that are committed, in
+    /// flight, or in open transactions.
+    List<GroupRecord> tombstones(String groupId, Predicate<TopicPartition> chosen) {
+        TreeSet<TopicPartition> known = new TreeSet<>(transactional.partitions(groupId));
+        GroupOffsets groupOffsets = offsets.get(groupId);
+        if (groupOffsets != null) {
+            known.addAll(groupOffsets.partitions());
+        }
+        return known.stream()
+                .filter(chosen)
+                .<GroupRecord>map(each -> new OffsetForgotten(groupId, each.topic(), each.partition()))
+                .toList();
+    }
+
     void dropOffsetsIfUnused(String groupId) {
         GroupOffsets groupOffsets = offsets.get(groupId);
         if (groupOffsets != null && groupOffsets.isUnused()) {
@@ -141,12 +158,11 @@ final class Shard extends CoordinatorShard {
     void replay(GroupRecord record, long dateMs) {
         switch (record) {
             case OffsetCommitted r -> {
-                groups.computeIfAbsent(r.group(), id -> new ClassicGroup(id, this, dateMs));
-                offsetsOrNew(r.group()).put(r);
-                transactional.replace(r.group(), r.topic(), r.partition());
+                put(r, dateMs);
+                transactional.overtake(r);
             }
             case OffsetForgotten r -> {
-                transactional.replace(r.group(), r.topic(), r.partition());
+                transactional.forget(r.group(), r.topic(), r.partition());
                 GroupOffsets groupOffsets = offsets.get(r.group());
                 if (groupOffsets != null) {
                     groupOffsets.forget(r.topic(), r.partition());
@@ -169,6 +185,20 @@ final class Shard extends CoordinatorShard {
             groups.computeIfAbsent(r.group(), id -> new ClassicGroup(id, this, dateMs));
             transactional.add(producerId, r);
         }
+    }
+
+    /// Applies the marker of a transaction.
+    ///
+    /// @return the offsets that count now
+    List<OffsetCommitted> replayMarker(long producerId, boolean committed, long dateMs) {
+        List<OffsetCommitted> counting = transactional.end(producerId, committed);
+        counting.forEach(each -> put(each, dateMs));
+        return counting;
+    }
+
+    private void put(OffsetCommitted offset, long dateMs) {
+        groups.computeIfAbsent(offset.group(), id -> new ClassicGroup(id, this, dateMs));
+        offsetsOrNew(offset.group()).put(offset);
     }
 
     /// The first record of a group of the consumer protocol creates it. It replaces a classic group

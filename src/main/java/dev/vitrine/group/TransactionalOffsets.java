@@ -1,5 +1,6 @@
 package dev.vitrine.group;
 
+import java.util.TreeSet;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.group.GroupRecord.OffsetCommitted;
 
@@ -8,8 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/// The offsets that were committed inside transactions that are still open. They count when the
-/// transaction is committed, unless the group has committed another offset for the partition since.
+/// The offsets that were committed inside transactions that are still open. One counts when its
+/// transaction is committed, unless a later record in the log counts already: the log's order
+/// decides, not that of the markers. A tombstone removes it.
 final class TransactionalOffsets {
     /// The partition of a group's offset.
     private record Key(String group, TopicPartition partition) implements Comparable<Key> {
@@ -26,50 +28,78 @@ final class TransactionalOffsets {
         }
     }
 
-    /// By producer, the last offset of each partition.
-    private final TreeMap<Long, TreeMap<Key, OffsetCommitted>> byProducer = new TreeMap<>();
+    private static final class Pending {
+        private final long producerId;
+        private final OffsetCommitted offset;
 
-    /// How many open transactions have an offset for a partition, without zeros.
-    private final TreeMap<Key, Integer> open = new TreeMap<>();
+        /// Whether a later record for its partition counts already.
+        private boolean isOvertaken;
+
+        Pending(long producerId, OffsetCommitted offset) {
+            this.producerId = producerId;
+            this.offset = offset;
+        }
+    }
+
+    /// The last offset of each open transaction, in the order of the log. No list is empty.
+    private final TreeMap<Key, List<Pending>> open = new TreeMap<>();
+
+    /// The partitions for which each producer has sent offsets. Some may be deleted by now.
+    private final TreeMap<Long, TreeSet<Key>> byProducer = new TreeMap<>();
 
     void add(long producerId, OffsetCommitted offset) {
         Key key = Key.of(offset);
-        if (byProducer.computeIfAbsent(producerId, _ -> new TreeMap<>()).put(key, offset) == null) {
-            open.merge(key, 1, Integer::sum);
-        }
+        byProducer.computeIfAbsent(producerId, _ -> new TreeSet<>()).add(key);
+        List<Pending> pending = open.computeIfAbsent(key, _ -> new ArrayList<>());
+        pending.removeIf(each -> each.producerId == producerId);
+        pending.add(new Pending(producerId, offset));
     }
 
-    /// The group has committed an offset outside of these transactions, or its offset was deleted.
-    void replace(String group, String topic, int partition) {
-        Key key = new Key(group, new TopicPartition(topic, partition));
-        if (open.remove(key) != null) {
-            byProducer.values().forEach(offsets -> offsets.remove(key));
-        }
+    /// The group has committed an offset outside of these transactions.
+    void overtake(OffsetCommitted offset) {
+        open.getOrDefault(Key.of(offset), List.of()).forEach(each -> each.isOvertaken = true);
     }
 
-    /// Whether an open transaction may still change the group's offset.
+    /// The group's offset was deleted.
+    void forget(String group, String topic, int partition) {
+        open.remove(new Key(group, new TopicPartition(topic, partition)));
+    }
+
+    /// Whether an open transaction has an offset of the group for a partition.
     boolean isOpen(String group, String topic, int partition) {
         return !open.isEmpty()
                 && open.containsKey(new Key(group, new TopicPartition(topic, partition)));
     }
 
-    /// Whether an open transaction has offsets of the group.
-    boolean hasGroup(String group) {
-        Key next = open.ceilingKey(new Key(group, new TopicPartition("", 0)));
-        return next != null && next.group.equals(group);
+    /// The partitions for which open transactions have offsets of the group.
+    List<TopicPartition> partitions(String group) {
+        return open.navigableKeySet().tailSet(new Key(group, new TopicPartition("", 0))).stream()
+                .takeWhile(key -> key.group.equals(group))
+                .map(Key::partition)
+                .toList();
     }
 
     /// Ends the transaction of a producer.
     ///
-    /// @return its offsets
-    List<OffsetCommitted> end(long producerId) {
-        TreeMap<Key, OffsetCommitted> ended = byProducer.remove(producerId);
-        if (ended == null) {
-            return List.of();
+    /// @return its offsets that count now
+    List<OffsetCommitted> end(long producerId, boolean committed) {
+        List<OffsetCommitted> counting = new ArrayList<>();
+        for (Key key : byProducer.getOrDefault(producerId, new TreeSet<>())) {
+            List<Pending> pending = open.getOrDefault(key, List.of());
+            int at = pending.stream().map(each -> each.producerId).toList().indexOf(producerId);
+            if (at < 0) {
+                continue;
+            }
+            Pending ended = pending.remove(at);
+            if (committed && !ended.isOvertaken) {
+                pending.subList(0, at).forEach(earlier -> earlier.isOvertaken = true);
+                counting.add(ended.offset);
+            }
+            if (pending.isEmpty()) {
+                open.remove(key);
+            }
         }
-        ended.keySet()
-                .forEach(key ->
-                        open.computeIfPresent(key, (_, count) -> count == 1 ? null : count - 1));
-        return new ArrayList<>(ended.values());
+        byProducer.remove(producerId);
+        return counting;
     }
 }
