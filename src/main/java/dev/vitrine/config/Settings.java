@@ -61,6 +61,11 @@ public final class Settings {
         return checked(GroupSettings.ALL, overrides, broker);
     }
 
+    /// The broker's settings below those of a topic or a group. For a broker, these themselves.
+    public Settings broker() {
+        return broker == null ? this : broker;
+    }
+
     private static Settings checked(
             SequencedMap<String, Setting> known,
             Map<String, String> overrides,

@@ -1,5 +1,6 @@
 package dev.vitrine.log;
 
+import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
 import dev.vitrine.config.TopicSettings;
 
@@ -24,6 +25,8 @@ import dev.vitrine.config.TopicSettings;
 /// @param cleanup what happens to old records
 /// @param timestamps which timestamps are accepted
 /// @param codec how batches are compressed
+/// @param producerExpirationMs how long a silent producer is remembered (the broker's
+///   `producer.id.expiration.ms`)
 public record LogConfig(
         int segmentBytes,
         long segmentMs,
@@ -36,7 +39,8 @@ public record LogConfig(
         long flushIntervalMs,
         CleanupPolicy cleanup,
         TimestampConfig timestamps,
-        Codec codec) {
+        Codec codec,
+long producerExpirationMs) {
 
     /// Kafka 4.4's defaults.
     public static final LogConfig DEFAULT =
@@ -52,7 +56,8 @@ public record LogConfig(
                     Long.MAX_VALUE,
                     CleanupPolicy.DEFAULT,
                     TimestampConfig.DEFAULT,
-                    Codec.AS_SENT);
+                    Codec.AS_SENT,
+86_400_000);
 
     public LogConfig {
         if (segmentBytes < 1 || segmentMs < 1 || indexIntervalBytes < 0 || maxMessageBytes < 0) {
@@ -78,7 +83,8 @@ public record LogConfig(
                 topic.longOf(TopicSettings.FLUSH_MS),
                 CleanupPolicy.of(topic),
                 TimestampConfig.of(topic),
-                Codec.of(topic));
+                Codec.of(topic),
+topic.broker().intOf(BrokerSettings.PRODUCER_ID_EXPIRATION_MS));
     }
 
     /// Kafka has a second setting for its tests, which may be smaller.

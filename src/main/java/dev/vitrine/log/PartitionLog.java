@@ -114,7 +114,7 @@ public final class PartitionLog implements AutoCloseable {
 
     /// Opens the log in a folder, or creates one at offset 0, and recovers it after a crash: checks
     /// every batch, cuts the log at the first invalid one, and rebuilds indexes, epochs and
-    /// producer states. [#recovery] has the corrections.
+    /// the states of the producers that have not expired. [#recovery] has the corrections.
     ///
     /// @param clock the node's
     /// @param random for `segment.jitter.ms`
@@ -127,6 +127,7 @@ public final class PartitionLog implements AutoCloseable {
             RandomGenerator random) {
         Recovery recovery = new Recovery(storage, directory, config, known.startOffset, clock);
         recovery.run();
+        recovery.producers().expire(clock, config.producerExpirationMs());
         return new PartitionLog(storage, directory, config, known, clock, random, recovery);
     }
 
@@ -639,6 +640,7 @@ public final class PartitionLog implements AutoCloseable {
         snapshots.deleteAllBut(segments.all());
         if (producers.reachOver(end)) {
             segments.replay(snapshots, producers);
+            expireProducers(config.producerExpirationMs());
         }
     }
 

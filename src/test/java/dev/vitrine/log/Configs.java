@@ -109,6 +109,7 @@ final class Configs {
                 flushIntervalMs,
                 cleanup,
                 timestamps,
-                codec);
+                codec,
+LogConfig.DEFAULT.producerExpirationMs());
     }
 }

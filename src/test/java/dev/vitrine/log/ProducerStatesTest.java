@@ -44,6 +44,16 @@ final class ProducerStatesTest {
         assertThat(log.appendAsLeader(idempotent(7, 0, 5, "b"), 0).baseOffset()).isEqualTo(1);
     }
 
+    @Test
+    void anExpiredProducerDoesNotComeBackWithATruncation() throws InvalidRecordsException {
+        log.appendAsLeader(idempotent(7, 0, 0, "a"), 0);
+        nowMs = 1_001 + log.config().producerExpirationMs();
+        log.expireProducers(log.config().producerExpirationMs());
+        log.appendAsLeader(idempotent(8, 0, 0, "b"), 0);
+        log.truncateTo(1);
+        assertThat(log.activeProducers()).isEmpty();
+    }
+
     /// A cluster's first producer has the id 0.
     @Test
     void theFirstProducerIsIdempotentToo() throws InvalidRecordsException {
