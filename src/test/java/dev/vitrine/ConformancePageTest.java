@@ -183,9 +183,14 @@ class ConformancePageTest {
                 - The voters of a new cluster elect their first leader within a quarter of
                   `controller.quorum.election.timeout.ms`, so that the cluster starts quickly. In Kafka they first wait
                   for a leader, for this time or up to twice as long.
-                - With fewer than three brokers, `__consumer_offsets` has a replica on each of them. Kafka cannot create
-                  this topic there unless `offsets.topic.replication.factor` is lower. Here a cluster of one broker works
-                  with the default settings.
+                - With fewer than three brokers, `__consumer_offsets` and `__transaction_state` have a replica on each of
+                  them. Kafka cannot create these topics there unless `offsets.topic.replication.factor` and
+                  `transaction.state.log.replication.factor` are lower. Here a cluster of one broker works with the
+                  default settings.
+                - A log that retention has emptied keeps its producers over a restart, until they expire. Kafka forgets
+                  them, and then accepts an old epoch again. Here a fenced producer stays fenced.
+                - A producer can reach epoch 32767 after a change of `transaction.version`, or from the data folder of
+                  an older Vitrine. It can commit, and then gets the next producer id. Kafka lets it only abort.
                 - A broker that has stopped cleanly may register again at once. Kafka rejects it with
                   DUPLICATE_BROKER_REGISTRATION until its last session has ended, up to `broker.session.timeout.ms`. So
                   nobody has to wait when a lesson restarts a broker.

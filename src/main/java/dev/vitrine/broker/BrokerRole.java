@@ -1,5 +1,6 @@
 package dev.vitrine.broker;
 
+import dev.vitrine.controller.Feature;
 import dev.vitrine.broker.api.AlterReplicaLogDirsApi;
 import dev.vitrine.broker.api.ApiSupport;
 import dev.vitrine.broker.api.ApiVersionsApi;
@@ -150,7 +151,8 @@ final class BrokerRole implements IsrPort {
                 new CoordinatorPartitions(MetadataView.TRANSACTIONS_TOPIC, env, replicas);
         transactions =
                 new TransactionCoordinator(
-                        TransactionConfig.of(config.settings()),
+                        TransactionConfig.of(config.settings(), config.firstProducerEpoch()),
+() -> image.featureLevel(Feature.TRANSACTION_VERSION),
                         env.clock(),
                         (partition, record, done) ->
                                 states.append(partition, null, List.of(record), done),

@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 /// @param settings Kafka's broker settings
 /// @param isRepeatable whether the controllers decide the same in every run where Kafka's decide by
 ///   chance: where replicas are placed, and who wins an election of the quorum
+/// @param firstProducerEpoch of a new transactional id: 0, unless a simulation wants to reach the
+///   last epoch soon
 public record NodeConfig(
         int nodeId,
         boolean broker,
@@ -35,10 +37,16 @@ public record NodeConfig(
         int controllerPort,
         String rack,
         Settings settings,
-        boolean isRepeatable) {
+        boolean isRepeatable,
+        short firstProducerEpoch) {
 
     public NodeConfig {
         voters = List.copyOf(voters);
+    }
+
+    /// A node whose producers begin with epoch 0, as in Kafka.
+    public NodeConfig(int nodeId, boolean broker, boolean controller, int brokers, List<ControllerEndpoint> voters, String clusterId, int brokerPort, int controllerPort, String rack, Settings settings, boolean isRepeatable) {
+        this(nodeId, broker, controller, brokers, voters, clusterId, brokerPort, controllerPort, rack, settings, isRepeatable, (short) 0);
     }
 
     /// The settings as in the node's properties file, with its id, roles and listeners.

@@ -1,7 +1,6 @@
 package dev.vitrine.transaction;
 
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /// What follows from InitProducerId.
 sealed interface SessionStart {
@@ -11,35 +10,29 @@ sealed interface SessionStart {
     /// An earlier producer left a transaction open. It is aborted, and the client asks again.
     record AbortFirst(Transaction next) implements SessionStart {}
 
-    /// The client did not get the answer to the same request.
-    record Again(Transaction now) implements SessionStart {}
-
     /// It needs a new producer id.
     record NeedsProducerId() implements SessionStart {}
 
     record Refused(Errors error) implements SessionStart {}
 
-    /// @param now null for a new transactional id
+    /// For a new transactional id.
+    ///
     /// @param newProducerId -1 when there is none yet
-    static SessionStart of(
-            InitProducerId request, @Nullable Transaction now, long newProducerId, long dateMs) {
-        boolean hasNewId = newProducerId != Transaction.NO_PRODUCER;
-        if (now == null) {
-            return hasNewId
-                    ? new Begin(
-                            Transaction.created(
-                                    request.transactionalId(),
-                                    newProducerId,
-                                    request.timeoutMs(),
-                                    dateMs))
-                    : new NeedsProducerId();
-        }
+    static SessionStart first(InitProducerId request, long newProducerId, short epoch, long dateMs) {
+        return newProducerId == Transaction.NO_PRODUCER
+                ? new NeedsProducerId()
+                : new Begin(Transaction.created(request.transactionalId(), newProducerId, epoch, request.timeoutMs(), dateMs));
+    }
+
+    /// @param version the cluster's `transaction.version`
+    /// @param newProducerId -1 when there is none yet
+    static SessionStart of(InitProducerId request, Transaction now, int version, long newProducerId, long dateMs) {
         if (request.continues() && !isProducerOf(now, request)) {
             return new Refused(Errors.PRODUCER_FENCED);
         }
         return switch (now.state()) {
             case PREPARE_COMMIT, PREPARE_ABORT -> new Refused(Errors.CONCURRENT_TRANSACTIONS);
-            case ONGOING -> new AbortFirst(now.fenced(dateMs));
+            case ONGOING -> CoordinatorAbort.of(now, version, newProducerId, dateMs).<SessionStart>map(AbortFirst::new).orElseGet(NeedsProducerId::new);
             case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT ->
                     next(request, now, newProducerId, dateMs);
         };
@@ -49,7 +42,7 @@ sealed interface SessionStart {
     private static boolean isProducerOf(Transaction now, InitProducerId request) {
         return request.producerId() == now.producerId()
                 || (request.producerId() == now.previousProducerId()
-                        && Transaction.isUsedUp(request.epoch()));
+                        && request.epoch() >= Transaction.LAST_EPOCH);
     }
 
     private static SessionStart next(
@@ -57,11 +50,11 @@ sealed interface SessionStart {
         boolean isCurrent = request.epoch() == now.epoch();
         if (request.continues() && !isCurrent) {
             return request.epoch() == now.lastEpoch()
-                    ? new Again(now)
+                    ? new Begin(now.withSameEpoch(request.timeoutMs(), dateMs))
                     : new Refused(Errors.PRODUCER_FENCED);
         }
         short lastEpoch = request.continues() ? now.epoch() : Transaction.NO_EPOCH;
-        if (!Transaction.isUsedUp(now.epoch())) {
+        if (!now.isUsedUp()) {
             return new Begin(now.withNextEpoch(lastEpoch, request.timeoutMs(), dateMs));
         }
         return newProducerId == Transaction.NO_PRODUCER

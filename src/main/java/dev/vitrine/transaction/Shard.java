@@ -21,4 +21,9 @@ final class Shard extends CoordinatorShard {
     Shard(int partition, int leaderEpoch) {
         super(partition, leaderEpoch);
     }
+
+    /// Whether this broker still coordinates a transaction, and has decided nothing about it since.
+    boolean isUnchanged(Transaction known) {
+        return !isClosed() && !deciding.contains(known.id()) && known.equals(transactions.get(known.id()));
+    }
 }

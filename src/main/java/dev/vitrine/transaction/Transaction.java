@@ -12,7 +12,8 @@ import java.util.TreeSet;
 /// record of `__transaction_state`. It never changes: a decision makes a new one, which counts when
 /// it is committed.
 ///
-/// @param previousProducerId the producer before the epochs were used up, -1 when there was none
+/// @param previousProducerId the producer id in the record before. It is another one only
+///   right after the epochs were used up; -1 when it was not stored
 /// @param nextProducerId the producer after this transaction, whose end uses up the epochs; -1 for
 ///   the same
 /// @param epoch of the producer; once a transaction of the newer protocol is decided, the one after
@@ -47,20 +48,20 @@ public record Transaction(
     static final short OLDER = 0;
 
     /// The last epoch that a producer can have. The one above it is left for fencing it.
-    private static final short LAST_EPOCH = Short.MAX_VALUE - 1;
+    static final short LAST_EPOCH = Short.MAX_VALUE - 1;
 
     public Transaction {
         partitions = Collections.unmodifiableSortedSet(partitions);
     }
 
     /// A new transactional id.
-    static Transaction created(String id, long producerId, int timeoutMs, long dateMs) {
+    static Transaction created(String id, long producerId, short epoch, int timeoutMs, long dateMs) {
         return new Transaction(
                 id,
                 producerId,
+                producerId,
                 NO_PRODUCER,
-                NO_PRODUCER,
-                (short) 0,
+                epoch,
                 NO_EPOCH,
                 timeoutMs,
                 TransactionState.EMPTY,
@@ -70,33 +71,41 @@ public record Transaction(
                 OLDER);
     }
 
-    /// Whether a producer with that epoch needs a new id next.
-    static boolean isUsedUp(short epoch) {
-        return epoch >= LAST_EPOCH;
+    /// Whether its producer needs a new id next. Older versions of Vitrine stored epochs that had
+    /// overflowed.
+    boolean isUsedUp() {
+        return epoch >= LAST_EPOCH || epoch < 0;
+    }
+
+    /// Whether the next epoch needs a new producer id, and there is none yet.
+    boolean needsProducerId(long newProducerId) {
+        return isUsedUp() && newProducerId == NO_PRODUCER;
+    }
+
+    private short raisedEpoch() {
+        return (short) Math.min(epoch + 1, Short.MAX_VALUE);
     }
 
     /// A new producer session with the next epoch, which fences the one before.
     ///
     /// @param newLastEpoch the epoch of the same producer before, -1 for another producer
     Transaction withNextEpoch(short newLastEpoch, int newTimeoutMs, long dateMs) {
-        return session(
-                producerId,
-                previousProducerId,
-                (short) (epoch + 1),
-                newLastEpoch,
-                newTimeoutMs,
-                dateMs);
+        return session(producerId, raisedEpoch(), newLastEpoch, newTimeoutMs, dateMs);
+    }
+
+    /// A new session of the producer that had the epoch before, and has not learned this one.
+    Transaction withSameEpoch(int newTimeoutMs, long dateMs) {
+        return session(producerId, epoch, lastEpoch, newTimeoutMs, dateMs);
     }
 
     /// A new producer session with another producer id, because the epochs are used up.
     Transaction withNextProducer(
             long newProducerId, short newLastEpoch, int newTimeoutMs, long dateMs) {
-        return session(newProducerId, producerId, (short) 0, newLastEpoch, newTimeoutMs, dateMs);
+        return session(newProducerId, (short) 0, newLastEpoch, newTimeoutMs, dateMs);
     }
 
     private Transaction session(
             long newProducerId,
-            long newPreviousProducerId,
             short newEpoch,
             short newLastEpoch,
             int newTimeoutMs,
@@ -104,7 +113,7 @@ public record Transaction(
         return new Transaction(
                 id,
                 newProducerId,
-                newPreviousProducerId,
+                producerId,
                 NO_PRODUCER,
                 newEpoch,
                 newLastEpoch,
@@ -145,33 +154,33 @@ public record Transaction(
                 OLDER);
     }
 
-    /// The transaction, decided by a producer that continues with the next epoch. It may have no
-    /// partitions, and then it begins only now.
+    /// The transaction, decided so that its producer can continue with the next epoch. It may
+    /// have no partitions, and then it begins only now.
     ///
-    /// @param newProducerId for after this transaction when the epochs are used up, -1 otherwise
+    /// @param newProducerId for after this transaction; it counts only when the epochs are used up
     Transaction decidedAndRaised(boolean commit, long newProducerId, long dateMs) {
         Transaction decided =
                 to(
                         TransactionState.prepared(commit),
-                        (short) (epoch + 1),
+                        raisedEpoch(),
                         epoch,
                         partitions,
                         state == TransactionState.ONGOING ? startDateMs : dateMs,
                         dateMs,
                         RAISES_EPOCH);
-        return decided.withProducers(producerId, previousProducerId, newProducerId, decided.epoch);
+        return decided.withProducers(producerId, isUsedUp() ? newProducerId : NO_PRODUCER, decided.epoch);
     }
 
-    /// The open transaction, aborted without its producer, whose epoch is fenced.
+    /// The open transaction, aborted below `transaction.version=2`. Its producer cannot continue.
     Transaction fenced(long dateMs) {
         return to(
                 TransactionState.PREPARE_ABORT,
-                (short) (epoch + 1),
+                raisedEpoch(),
                 NO_EPOCH,
                 partitions,
                 startDateMs,
                 dateMs,
-                clientVersion);
+                OLDER);
     }
 
     /// A decided transaction, when all its partitions have their markers.
@@ -189,7 +198,7 @@ public record Transaction(
                         clientVersion);
         return nextProducerId == NO_PRODUCER
                 ? complete
-                : complete.withProducers(nextProducerId, producerId, NO_PRODUCER, (short) 0);
+                : complete.withProducers(nextProducerId, NO_PRODUCER, (short) 0);
     }
 
     /// The same with fewer partitions.
@@ -215,7 +224,7 @@ public record Transaction(
         return new Transaction(
                 id,
                 producerId,
-                previousProducerId,
+                producerId,
                 nextProducerId,
                 newEpoch,
                 newLastEpoch,
@@ -227,11 +236,11 @@ public record Transaction(
                 newClientVersion);
     }
 
-    private Transaction withProducers(long now, long previous, long next, short newEpoch) {
+    private Transaction withProducers(long now, long next, short newEpoch) {
         return new Transaction(
                 id,
                 now,
-                previous,
+                producerId,
                 next,
                 newEpoch,
                 lastEpoch,
@@ -249,7 +258,9 @@ public record Transaction(
     }
 
     /// The stored record's value. The buffer is at its beginning.
-    public ByteBuffer value() {
-        return TransactionSchema.value(this);
+    ///
+    /// @param version the cluster's `transaction.version`
+    public ByteBuffer value(int version) {
+        return TransactionSchema.value(this, version);
     }
 }

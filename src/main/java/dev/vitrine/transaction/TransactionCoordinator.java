@@ -1,5 +1,6 @@
 package dev.vitrine.transaction;
 
+import java.util.function.IntSupplier;
 import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.StoredRecord;
 import dev.vitrine.env.Clock;
@@ -30,6 +31,7 @@ import java.util.function.Predicate;
 /// coordinator continues where this one ended.
 public final class TransactionCoordinator implements Coordinator {
     private final TransactionConfig config;
+    private final IntSupplier version;
     private final Clock clock;
     private final ProducerIds producerIds;
     private final TransactionEvents events;
@@ -43,18 +45,21 @@ public final class TransactionCoordinator implements Coordinator {
     private long nextTimeoutCheckMs = Node.NEVER;
     private long nextExpirationCheckMs = Node.NEVER;
 
+    /// @param version the cluster's `transaction.version`, which can change at any time
     public TransactionCoordinator(
             TransactionConfig config,
+            IntSupplier version,
             Clock clock,
             TransactionLog log,
             ProducerIds producerIds,
             Markers markers,
             TransactionEvents events) {
         this.config = config;
+        this.version = version;
         this.clock = clock;
         this.producerIds = producerIds;
         this.events = events;
-        this.decisions = new TransactionDecisions(clock, log, markers, events);
+        this.decisions = new TransactionDecisions(version, clock, log, markers, events);
     }
 
     // ---- partitions -----------------------------------------------------------------------------
@@ -179,12 +184,24 @@ public final class TransactionCoordinator implements Coordinator {
     private void abortIfTimedOut(Shard shard, Transaction transaction) {
         if (transaction.state() == TransactionState.ONGOING
                 && clock.ageMs(transaction.startDateMs()) > transaction.timeoutMs()) {
-            decisions.decide(
-                    shard,
-                    transaction.fenced(clock.dateMs()),
-                    new Reason.TransactionTimedOut(transaction.timeoutMs()),
-                    _ -> {});
+            abortTimedOut(shard, transaction, Transaction.NO_PRODUCER);
         }
+    }
+
+    /// After a failure, or another decision in between, the next check looks at it again.
+    ///
+    /// @param newProducerId in case that one is needed; -1 at first
+    private void abortTimedOut(Shard shard, Transaction open, long newProducerId) {
+        Optional<Transaction> aborted = CoordinatorAbort.of(open, version.getAsInt(), newProducerId, clock.dateMs());
+        if (aborted.isPresent()) {
+            decisions.decide(shard, aborted.get(), new Reason.TransactionTimedOut(open.timeoutMs()), _ -> {});
+            return;
+        }
+        producerIds.next(id -> {
+            if (id.isPresent() && shard.isUnchanged(open)) {
+                abortTimedOut(shard, open, id.getAsLong());
+            }
+        });
     }
 
     private void forgetIfExpired(Shard shard, Transaction transaction) {
@@ -231,7 +248,7 @@ public final class TransactionCoordinator implements Coordinator {
                         reject.accept(Errors.COORDINATOR_NOT_AVAILABLE);
                         return;
                     }
-                    switch (SessionStart.of(request, now, newProducerId, clock.dateMs())) {
+                    switch (start(request, now, newProducerId)) {
                         case SessionStart.Begin(Transaction next) ->
                                 decisions.decide(
                                         shard,
@@ -253,8 +270,6 @@ public final class TransactionCoordinator implements Coordinator {
                                                         error == Errors.NONE
                                                                 ? Errors.CONCURRENT_TRANSACTIONS
                                                                 : error));
-                        case SessionStart.Again(Transaction same) ->
-                                reply.accept(InitProducerId.Result.of(same));
                         case SessionStart.NeedsProducerId() ->
                                 producerIds.next(id -> {
                                     if (id.isPresent()) {
@@ -267,6 +282,12 @@ public final class TransactionCoordinator implements Coordinator {
                     }
                 },
                 reject);
+    }
+
+    private SessionStart start(InitProducerId request, @Nullable Transaction now, long newProducerId) {
+        return now == null
+                ? SessionStart.first(request, newProducerId, config.firstEpoch(), clock.dateMs())
+                : SessionStart.of(request, now, version.getAsInt(), newProducerId, clock.dateMs());
     }
 
     /// Adds partitions to the open transaction, or begins one with them. Errors: INVALID_REQUEST,
@@ -282,6 +303,7 @@ public final class TransactionCoordinator implements Coordinator {
         short version = raisesEpoch ? Transaction.RAISES_EPOCH : Transaction.OLDER;
         withProducer(
                 claim,
+                true,
                 (shard, now) -> {
                     boolean isOpen = now.state() == TransactionState.ONGOING;
                     if (now.state().isPrepared()) {
@@ -297,7 +319,8 @@ public final class TransactionCoordinator implements Coordinator {
     }
 
     /// Says for each partition whether it is in the open transaction: NONE or
-    /// TRANSACTION_ABORTABLE. Another error is the same for all.
+    /// TRANSACTION_ABORTABLE. Another error is the same for all. It decides nothing, so it need not
+    /// wait for a decision that is not committed yet.
     public void verifyPartitions(
             ProducerClaim claim,
             SortedSet<TopicPartition> partitions,
@@ -310,6 +333,7 @@ public final class TransactionCoordinator implements Coordinator {
                 };
         withProducer(
                 claim,
+                false,
                 (_, now) -> {
                     if (now.state().isPrepared()) {
                         reject.accept(Errors.CONCURRENT_TRANSACTIONS);
@@ -423,15 +447,21 @@ public final class TransactionCoordinator implements Coordinator {
     }
 
     /// Calls `then` with the transaction of a producer, if it is the newest with its id.
-    private void withProducer(ProducerClaim claim, Known then, Consumer<Errors> reject) {
-        if (claim.transactionalId().isEmpty()) {
+    ///
+    /// @param decides whether the request must wait for the decision before it
+    private void withProducer(ProducerClaim claim, boolean decides, Known then, Consumer<Errors> reject) {
+        String id = claim.transactionalId();
+        if (id.isEmpty()) {
             reject.accept(Errors.INVALID_REQUEST);
             return;
         }
-        withId(
-                claim.transactionalId(),
-                (shard, now) -> {
-                    if (now == null || now.producerId() != claim.producerId()) {
+        withShard(
+                id,
+                shard -> {
+                    Transaction now = shard.transactions.get(id);
+                    if (decides && shard.deciding.contains(id)) {
+                        reject.accept(Errors.CONCURRENT_TRANSACTIONS);
+                    } else if (now == null || now.producerId() != claim.producerId()) {
                         reject.accept(Errors.INVALID_PRODUCER_ID_MAPPING);
                     } else if (now.epoch() != claim.epoch()) {
                         reject.accept(Errors.PRODUCER_FENCED);

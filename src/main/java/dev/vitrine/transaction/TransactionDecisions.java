@@ -1,5 +1,6 @@
 package dev.vitrine.transaction;
 
+import java.util.function.IntSupplier;
 import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.StoredRecord;
 import dev.vitrine.env.Clock;
@@ -21,6 +22,9 @@ final class TransactionDecisions {
     /// The pause before a decision is tried again that could not be appended.
     static final long RETRY_MS = 100;
 
+    /// The cluster's `transaction.version`.
+    private final IntSupplier version;
+
     private final Clock clock;
     private final TransactionLog log;
     private final Markers markers;
@@ -30,7 +34,8 @@ final class TransactionDecisions {
     private long nextRetryMs = Node.NEVER;
 
     TransactionDecisions(
-            Clock clock, TransactionLog log, Markers markers, TransactionEvents events) {
+            IntSupplier version, Clock clock, TransactionLog log, Markers markers, TransactionEvents events) {
+        this.version = version;
         this.clock = clock;
         this.log = log;
         this.markers = markers;
@@ -54,7 +59,7 @@ final class TransactionDecisions {
         append(
                 shard,
                 next.id(),
-                new StoredRecord(next.key(), next.value()),
+                new StoredRecord(next.key(), next.value(version.getAsInt())),
                 () -> {
                     shard.transactions.put(next.id(), next);
                     events.onChanged(next, why);

@@ -58,7 +58,7 @@ sealed interface TransactionEnd {
         if (now.state() != TransactionState.ONGOING && request.commit()) {
             return new Refused(Errors.INVALID_TXN_STATE);
         }
-        if (Transaction.isUsedUp(now.epoch()) && newProducerId == Transaction.NO_PRODUCER) {
+        if (now.needsProducerId(newProducerId)) {
             return new NeedsProducerId();
         }
         return new Decide(now.decidedAndRaised(request.commit(), newProducerId, dateMs));
@@ -71,7 +71,8 @@ sealed interface TransactionEnd {
         boolean isSame = now.producerId() == claim.producerId() && now.epoch() == claim.epoch() + 1;
         boolean isPrevious =
                 now.previousProducerId() == claim.producerId()
-                        && Transaction.isUsedUp(claim.epoch())
+                        && claim.epoch() == Transaction.LAST_EPOCH
+                        && !now.state().isPrepared()
                         && now.epoch() == 0;
         return hasEnded && (isSame || isPrevious);
     }

@@ -25,6 +25,8 @@ final class TransactionSchema {
     /// The first value version with compact lengths and tagged fields. It is also the last version.
     private static final short FLEXIBLE = 1;
 
+    private static final int NULL_ARRAY = -1;
+
     private static final int PREVIOUS_PRODUCER_TAG = 0;
     private static final int NEXT_PRODUCER_TAG = 1;
     private static final int CLIENT_VERSION_TAG = 2;
@@ -46,21 +48,31 @@ final class TransactionSchema {
         }
     }
 
-    static ByteBuffer value(Transaction of) {
+    /// With `transaction.version=0` the value has version 0, which has no tagged fields.
+    static ByteBuffer value(Transaction of, int transactionVersion) {
+        boolean isFlexible = transactionVersion > 0;
         SchemaWriter out =
                 new SchemaWriter()
-                        .int16(FLEXIBLE)
+                        .int16(isFlexible ? FLEXIBLE : 0)
                         .int64(of.producerId())
                         .int16(of.epoch())
                         .int32(of.timeoutMs())
                         .int8(of.state().id());
         if (of.state() == TransactionState.EMPTY) {
-            out.varint(0);
+            arrayLength(out, NULL_ARRAY, isFlexible);
         } else {
-            partitions(out, of.partitions());
+            partitions(out, of.partitions(), isFlexible);
         }
         out.int64(of.updateDateMs()).int64(of.startDateMs());
-        return tagged(out, of).done();
+        return (isFlexible ? tagged(out, of) : out).done();
+    }
+
+    private static void arrayLength(SchemaWriter out, int length, boolean isFlexible) {
+        if (isFlexible) {
+            out.varint(length + 1);
+        } else {
+            out.int32(length);
+        }
     }
 
     /// Fields with their defaults are left out.
@@ -81,15 +93,17 @@ final class TransactionSchema {
         return out;
     }
 
-    private static void partitions(SchemaWriter out, SortedSet<TopicPartition> partitions) {
+    private static void partitions(SchemaWriter out, SortedSet<TopicPartition> partitions, boolean isFlexible) {
         TreeMap<String, TreeSet<Integer>> byTopic = new TreeMap<>();
         partitions.forEach(each ->
                 byTopic.computeIfAbsent(each.topic(), _ -> new TreeSet<>()).add(each.partition()));
-        out.varint(byTopic.size() + 1);
+        arrayLength(out, byTopic.size(), isFlexible);
         byTopic.forEach((topic, numbers) -> {
-            out.compactString(topic).varint(numbers.size() + 1);
+            arrayLength(isFlexible ? out.compactString(topic) : out.string(topic), numbers.size(), isFlexible);
             numbers.forEach(out::int32);
-            out.varint(0);
+            if (isFlexible) {
+                out.varint(0);
+            }
         });
     }
 

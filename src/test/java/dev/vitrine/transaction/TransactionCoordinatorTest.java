@@ -1,5 +1,8 @@
 package dev.vitrine.transaction;
 
+import java.util.TreeMap;
+import java.util.Map;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.coordinator.StoredRecord;
@@ -32,6 +35,12 @@ final class TransactionCoordinatorTest {
     private long nextProducerId = 100;
     private TransactionCoordinator coordinator;
 
+    /// The cluster's `transaction.version`.
+    private int version = 2;
+
+    /// Set while the broker waits for its next block of producer ids.
+    private List<Consumer<OptionalLong>> waitingForIds;
+
     /// The committed records, in order.
     private final List<StoredRecord> log = new ArrayList<>();
 
@@ -56,10 +65,11 @@ final class TransactionCoordinatorTest {
         leaderEpoch++;
         coordinator =
                 new TransactionCoordinator(
-                        new TransactionConfig(60_000, 1_000, 100_000, 10_000),
+                        new TransactionConfig(60_000, 1_000, 100_000, 10_000, (short) 0),
+() -> version,
                         () -> nowMs,
                         (partition, record, done) -> pending.add(new Pending(record, done)),
-                        then -> then.accept(OptionalLong.of(nextProducerId++)),
+                        this::nextProducerId,
                         (marker, partitions, isWanted, written) ->
                                 markers.add(new Sent(marker, partitions, isWanted, written)),
                         new TransactionEvents(1, () -> nowMs, events::add));
@@ -67,6 +77,14 @@ final class TransactionCoordinatorTest {
         coordinator.onElected(0, leaderEpoch);
         coordinator.load(0, leaderEpoch, log);
         coordinator.loadComplete(0, leaderEpoch);
+    }
+
+    private void nextProducerId(Consumer<OptionalLong> then) {
+        if (waitingForIds == null) {
+            then.accept(OptionalLong.of(nextProducerId++));
+        } else {
+            waitingForIds.add(then);
+        }
     }
 
     /// Another broker takes over, with or without the records that are not committed yet.
@@ -156,8 +174,8 @@ final class TransactionCoordinatorTest {
                 : result.error().name();
     }
 
-    private Markers.Marker marker(int epoch, boolean commits, int version) {
-        return new Markers.Marker(100, (short) epoch, commits, leaderEpoch, (byte) version);
+    private Markers.Marker marker(int epoch, boolean commits, int ofVersion) {
+        return new Markers.Marker(100, (short) epoch, commits, leaderEpoch, (byte) ofVersion);
     }
 
     private TransactionState state() {
@@ -263,7 +281,7 @@ final class TransactionCoordinatorTest {
         commit();
         assertThat(init()).isEqualTo("CONCURRENT_TRANSACTIONS");
         assertThat(end(0, true)).containsExactly(Errors.PRODUCER_FENCED);
-        assertThat(markers.getFirst().marker).isEqualTo(marker(1, false, 0));
+        assertThat(markers.getFirst().marker).isEqualTo(marker(1, false, 2));
         assertThat(init()).isEqualTo("CONCURRENT_TRANSACTIONS");
         writeMarkers();
         assertThat(init()).isEqualTo("100:2");
@@ -290,6 +308,10 @@ final class TransactionCoordinatorTest {
     }
 
     private void useUpEpochs() {
+        continueIn(Short.MAX_VALUE - 1);
+    }
+
+    private void continueIn(int epoch) {
         init();
         Transaction last =
                 new Transaction(
@@ -297,7 +319,7 @@ final class TransactionCoordinatorTest {
                         100,
                         -1,
                         -1,
-                        (short) (Short.MAX_VALUE - 1),
+                        (short) epoch,
                         (short) -1,
                         10_000,
                         TransactionState.EMPTY,
@@ -305,7 +327,7 @@ final class TransactionCoordinatorTest {
                         -1,
                         nowMs,
                         Transaction.OLDER);
-        log.add(new StoredRecord(last.key(), last.value()));
+        log.add(new StoredRecord(last.key(), last.value(version)));
         failOver(false);
     }
 
@@ -390,6 +412,140 @@ final class TransactionCoordinatorTest {
         assertThat(end(1, true)).isEmpty();
         commit();
         assertThat(markers.getFirst().marker).isEqualTo(marker(1, true, 0));
+    }
+
+    // ---- aborts by the coordinator --------------------------------------------------------------
+
+    private void timeOut() {
+        nowMs += 11_001;
+        coordinator.onTime();
+        commit();
+    }
+
+    @Test
+    void aTimeOutInTheLastEpochGivesTheProducerTheNextId() {
+        int last = Short.MAX_VALUE - 1;
+        useUpEpochs();
+        addNewer(100, last);
+        timeOut();
+        Markers.Marker sent = markers.getFirst().marker;
+        writeMarkers();
+        assertThat(endNewer(100, last, false)).isEqualTo("101:0");
+        assertThat(sent).isEqualTo(marker(Short.MAX_VALUE, false, 2));
+        assertThat(addNewer(101, 0)).isEqualTo(Errors.NONE);
+        assertThat(endNewer(101, 0, true)).isEqualTo("101:1");
+    }
+
+    @Test
+    void aNewProducerThatAbortsInTheLastEpochGetsTheNextId() {
+        useUpEpochs();
+        addNewer(100, Short.MAX_VALUE - 1);
+        assertThat(init()).isEqualTo("CONCURRENT_TRANSACTIONS");
+        writeMarkers();
+        assertThat(init()).isEqualTo("101:1");
+    }
+
+    @Test
+    void aCommitCountsThatComesWhileATimeOutWaitsForAProducerId() {
+        int last = Short.MAX_VALUE - 1;
+        useUpEpochs();
+        add(last, ORDERS);
+        commit();
+        waitingForIds = new ArrayList<>();
+        timeOut();
+        end(last, true);
+        commit();
+        waitingForIds.forEach(then -> then.accept(OptionalLong.of(101)));
+        commit();
+        assertThat(state()).isEqualTo(TransactionState.PREPARE_COMMIT);
+    }
+
+    /// Released versions gave this epoch to producers, and stored it.
+    @Test
+    void theEpochThatIsLeftForFencingDoesNotOverflow() {
+        continueIn(Short.MAX_VALUE);
+        addNewer(100, Short.MAX_VALUE);
+        assertThat(endNewer(100, Short.MAX_VALUE, true)).isEqualTo("101:0");
+        assertThat(markers.getFirst().marker).isEqualTo(marker(Short.MAX_VALUE, true, 2));
+    }
+
+    /// Released versions stored such an epoch.
+    @Test
+    void anEpochThatHasOverflowedIsUsedUp() {
+        continueIn(Short.MIN_VALUE);
+        assertThat(init()).isEqualTo("101:0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 100:1", "1, PRODUCER_FENCED"})
+    void aProducerAsksForItsNextEpochAfterATimeOut(int ofCluster, String told) {
+        version = ofCluster;
+        init();
+        add(0, ORDERS);
+        commit();
+        timeOut();
+        writeMarkers();
+        assertThat(init(100, 0)).isEqualTo(told);
+    }
+
+    @Test
+    void aProducerAbortsItsOwnTransactionByAskingForItsNextEpoch() {
+        init();
+        add(0, ORDERS);
+        commit();
+        assertThat(init(100, 0)).isEqualTo("CONCURRENT_TRANSACTIONS");
+        writeMarkers();
+        assertThat(init(100, 0)).isEqualTo("100:1");
+    }
+
+    @Test
+    void theEpochBeforeTheLastEndBeginsASessionWithItsOwnTimeout() {
+        init();
+        addNewer(100, 0);
+        endNewer(100, 0, true);
+        writeMarkers();
+        coordinator.initProducerId(new InitProducerId(ID, 20_000, 100, (short) 0), _ -> {});
+        commit();
+        assertThat(coordinator.describe(ID).transaction())
+                .extracting(Transaction::state, Transaction::epoch, Transaction::timeoutMs)
+                .containsExactly(TransactionState.EMPTY, (short) 1, 20_000);
+    }
+
+    @Test
+    void aPartitionIsVerifiedWhileAnotherIsBeingAdded() {
+        init();
+        add(0, ORDERS);
+        commit();
+        add(0, BILLS);
+        Map<TopicPartition, Errors> told = new TreeMap<>();
+        coordinator.verifyPartitions(claim(100, 0), new TreeSet<>(List.of(ORDERS, BILLS)), told::putAll);
+        assertThat(told).isEqualTo(Map.of(ORDERS, Errors.NONE, BILLS, Errors.TRANSACTION_ABORTABLE));
+    }
+
+    // ---- what is stored -------------------------------------------------------------------------
+
+    @Test
+    void eachRecordHasTheProducerIdOfTheOneBefore() {
+        init();
+        add(0, ORDERS);
+        commit();
+        timeOut();
+        writeMarkers();
+        assertThat(log)
+                .map(each -> TransactionSchema.transaction(ID, each.value()).orElseThrow())
+                .extracting(each -> each.previousProducerId() + " v" + each.clientVersion())
+                .containsExactly("100 v0", "100 v0", "100 v2", "100 v2");
+    }
+
+    @Test
+    void withTransactionVersionZeroTheValuesHaveVersionZero() {
+        version = 0;
+        init();
+        add(0, ORDERS, BILLS);
+        commit();
+        assertThat(log).extracting(each -> (int) each.value().getShort(0)).containsExactly(0, 0);
+        failOver(false);
+        assertThat(coordinator.describe(ID).transaction().partitions()).containsExactly(BILLS, ORDERS);
     }
 
     // ---- time and trouble -----------------------------------------------------------------------

@@ -47,7 +47,7 @@ final class TransactionSchemaTest {
                         "00010000000000001b597fff0000ea600202076f7264657273030000"
                                 + "000000000002000000018bcfe569f40000018bcfe5680003"
                                 + "00080000000000001b5801080000000000001b5a02020002");
-        assertThat(transaction.value()).isEqualTo(stored);
+        assertThat(transaction.value(2)).isEqualTo(stored);
         assertThat(TransactionSchema.transaction("payments", stored)).contains(transaction);
     }
 

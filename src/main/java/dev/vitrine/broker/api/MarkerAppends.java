@@ -57,9 +57,11 @@ public final class MarkerAppends {
             return;
         }
         if (marker.transactionVersion() >= EPOCH_RAISED_SINCE
+                && marker.epoch() != Short.MAX_VALUE
                 && partition.isLeader()
                 && partition.log().isInTransaction(marker.producerId(), marker.epoch())) {
-            // It was delayed, and belongs to the transaction before.
+            // It was delayed, and belongs to the transaction before. Only the highest epoch
+            // cannot be raised.
             done.accept(Errors.INVALID_PRODUCER_EPOCH);
             return;
         }

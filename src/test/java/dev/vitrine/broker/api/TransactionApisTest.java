@@ -1,5 +1,7 @@
 package dev.vitrine.broker.api;
 
+import dev.vitrine.log.ActiveProducer;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -48,7 +50,8 @@ final class TransactionApisTest {
     private final OneBroker broker = new OneBroker();
     private final TransactionCoordinator transactions =
             new TransactionCoordinator(
-                    TransactionConfig.of(broker.metadata.started()),
+                    TransactionConfig.of(broker.metadata.started(), (short) 0),
+() -> 2,
                     broker.env.clock(),
                     (partition, record, done) -> done.accept(Errors.NONE),
                     then -> then.accept(OptionalLong.of(PRODUCER)),
@@ -299,6 +302,45 @@ final class TransactionApisTest {
                         .partitions()
                         .getFirst()
                         .errorCode());
+    }
+
+    private void produce(String topic, long producerId, short epoch, boolean inTransaction) {
+        SimpleRecord record = new SimpleRecord(broker.nowMs, new byte[1]);
+        broker.partition(topic)
+                .append(
+                        inTransaction
+                                ? MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, epoch, 0, record)
+                                : MemoryRecords.withIdempotentRecords(Compression.NONE, producerId, epoch, 0, record),
+                        -1,
+                        (short) 1,
+                        0,
+                        result -> assertThat(result.error()).isEqualTo(Errors.NONE));
+    }
+
+    @Test
+    void aTransactionInTheHighestEpochEndsWithAMarkerOfThatEpoch() {
+        broker.topic("bills", 1);
+        produce("bills", PRODUCER, Short.MAX_VALUE, true);
+        WritableTxnMarker marker =
+                new WritableTxnMarker()
+                        .setProducerId(PRODUCER)
+                        .setProducerEpoch(Short.MAX_VALUE)
+                        .setTransactionVersion((byte) 2)
+                        .setTopics(List.of(new WritableTxnMarkerTopic().setName("bills").setPartitionIndexes(List.of(0))));
+        assertThat(errorInBills(marker)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void aRestartKeepsOnlyProducersThatHaveNotExpiredOrAreInATransaction() {
+        broker.topic("bills", 1);
+        produce("bills", 1, (short) 0, false);
+        produce("bills", 2, (short) 0, true);
+        broker.nowMs += Duration.ofDays(2).toMillis();
+        produce("bills", 3, (short) 0, false);
+        broker.restart();
+        assertThat(broker.partition("bills").log().activeProducers())
+                .extracting(ActiveProducer::id)
+                .containsExactly(2L, 3L);
     }
 
     @Test
