@@ -120,8 +120,9 @@ record Options(
     /// @param change draws the administrator's changes, and the topics that are compacted or delete
     ///   records
     /// @param ofTransactions draws the transactional clients
+    /// @param ofRare draws the rare cases of transactions
     static Options draw(
-            RandomGenerator random, RandomGenerator change, RandomGenerator ofTransactions) {
+            RandomGenerator random, RandomGenerator change, RandomGenerator ofTransactions, RandomGenerator ofRare) {
         int nodes = oneOf(random, 1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 6, 7);
         List<Integer> ids = new ArrayList<>();
         for (int id = 1; id <= nodes; id++) {
@@ -143,7 +144,7 @@ record Options(
             // This applies to the topic of offsets too.
             put(settings, MIN_IN_SYNC, 2);
         }
-        TransactionOptions transactions = TransactionOptions.draw(ofTransactions, brokers.size());
+        TransactionOptions transactions = TransactionOptions.draw(ofTransactions, ofRare, brokers.size());
         settings.putAll(transactions.settings());
         if (transactions.hasPipeline()) {
             topics.add(resultsTopic(ofTransactions, brokers.size()));

@@ -253,6 +253,13 @@ enum PlantedBug {
     /// A group's coordinator forgets the offsets of pipelines.
     FORGETS_PIPELINES(TransactionBugs.ForgottenOffsets::new),
 
+    /// Of two overlapping transactions with the same offset of a group, the coordinator forgets the
+    /// offset of the second.
+    FORGETS_OVERLAPPING_OFFSETS(TransactionBugs.ForgottenOverlap::new),
+
+    /// A producer whose epochs are used up keeps its id, and gets the epoch that is left for fencing.
+    GIVES_FENCING_EPOCH(TransactionBugs.FencingEpoch::new),
+
     /// A leader sometimes tells readers an old last stable offset.
     TELLS_OLD_STABLE_OFFSETS(TransactionBugs.OldStableOffsets::new);
 

@@ -94,7 +94,8 @@ public final class Simulation {
                 Options.draw(
                         Seeds.stream(seed, "options", 0),
                         Seeds.stream(seed, "options", 1),
-                        Seeds.stream(seed, "options", 2));
+                        Seeds.stream(seed, "options", 2),
+Seeds.stream(seed, "options", 3));
         this.changes = Seeds.stream(seed, "changes", 0);
         this.world = new World(seed, options.networkQuality(), invariants);
         invariants.watch(world);
@@ -315,7 +316,8 @@ public final class Simulation {
                             controller ? 29_000 + id : 0,
                             "",
                             Settings.ofBroker(options.settings()),
-                            false);
+                            false,
+                            options.transactions().firstEpoch());
             world.add(id, new Programs.BrokerProgram(config, bug), disk(world.stream("disk", id)));
         }
     }

@@ -192,6 +192,10 @@ final class TransactionBatches {
             case INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE, TRANSACTION_ABORTABLE ->
                     hasFailed = true;
             default -> {
+                if (TransactionMessages.isReplaced(error, epoch)) {
+                    hasFailed = true;
+                    return;
+                }
                 if (!SimProducer.isRetriable(error)) {
                     client.promises.broken(
                             "a client gets only expected errors",

@@ -1,5 +1,11 @@
 package dev.vitrine.sim;
 
+import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -161,6 +167,45 @@ final class TransactionBugs {
                         .flatMap(group -> group.topics().stream())
                         .forEach(
                                 topic -> topic.partitions().forEach(p -> p.setCommittedOffset(-1)));
+            }
+        }
+    }
+
+    static final class ForgottenOverlap implements FaultyNode.MessageChanges {
+        /// The first offset since the group's offset was last stable.
+        private @Nullable TxnOffsetCommitRequestPartition first;
+
+        @Override
+        public void responseOut(ApiMessage request, ApiMessage body) {
+            if (request instanceof TxnOffsetCommitRequestData commit
+                    && commit.groupId().equals(OverlappingOffsets.GROUP)
+                    && first == null
+                    && TransactionMessages.errorOfOffsets(body) == Errors.NONE) {
+                first = commit.topics().getFirst().partitions().getFirst();
+            } else if (body instanceof OffsetFetchResponseData fetch) {
+                fetch.groups().stream()
+                        .filter(group -> group.groupId().equals(OverlappingOffsets.GROUP))
+                        .flatMap(group -> group.topics().stream())
+                        .forEach(topic -> topic.partitions().forEach(this::replace));
+            }
+        }
+
+        private void replace(OffsetFetchResponsePartitions fetched) {
+            if (first != null && fetched.errorCode() == Errors.NONE.code()) {
+                fetched.setCommittedOffset(first.committedOffset()).setMetadata(first.committedMetadata());
+                first = null;
+            }
+        }
+    }
+
+    static final class FencingEpoch implements FaultyNode.MessageChanges {
+        @Override
+        public void responseOut(ApiMessage request, ApiMessage body) {
+            if (request instanceof EndTxnRequestData end
+                    && end.producerEpoch() == TransactionOptions.LAST_EPOCH
+                    && body instanceof EndTxnResponseData answer
+                    && answer.errorCode() == Errors.NONE.code()) {
+                answer.setProducerId(end.producerId()).setProducerEpoch(Short.MAX_VALUE);
             }
         }
     }

@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 /// ```
 ///
 /// Between two steps it sometimes pauses for so long that its transaction times out, or that
-/// another producer with its transactional id takes over.
+/// another producer with its transactional id takes over. In its last epoch it does so often.
 final class TransactionLoop {
     static final long BACKOFF_MS = 30;
 
@@ -167,8 +167,9 @@ final class TransactionLoop {
         phase = next;
         phaseNumber++;
         asks = false;
-        long longest =
-                random.nextInt(LONG_PAUSE_EVERY) == 0 ? 2L * habits.timeoutMs : habits.pauseMsMax;
+        boolean endsLastEpoch = next == Phase.ENDING && epoch == TransactionOptions.LAST_EPOCH;
+        boolean isLong = random.nextInt(endsLastEpoch ? 2 : LONG_PAUSE_EVERY) == 0;
+        long longest = isLong ? 2L * habits.timeoutMs : habits.pauseMsMax;
         notBeforeMs = client.env.clock().nowMs() + random.nextLong(longest + 1);
     }
 
@@ -177,11 +178,15 @@ final class TransactionLoop {
         notBeforeMs = client.env.clock().nowMs() + BACKOFF_MS;
     }
 
-    /// Another producer has the transactional id. The next session takes it back.
+    /// Another producer has the transactional id, or the transaction has timed out. The next
+    /// session takes the id back. After an even epoch the producer first tries to continue with its
+    /// id and epoch, which works after a time-out.
     private void fenced() {
         outcomes.fenced();
-        producerId = -1;
-        epoch = -1;
+        if (phase == Phase.BEGINNING || epoch % 2 != 0) {
+            producerId = -1;
+            epoch = -1;
+        }
         forgetTransaction();
         become(isRetiring ? Phase.RETIRED : Phase.BEGINNING);
         if (random.nextBoolean()) {
@@ -253,6 +258,10 @@ final class TransactionLoop {
                     fenced();
                     return false;
                 }
+                if (TransactionMessages.isReplaced(error, epoch)) {
+                    fenced();
+                    return false;
+                }
                 if (!SimProducer.isRetriable(error) && error != Errors.CONCURRENT_TRANSACTIONS) {
                     client.promises.broken(
                             "a client gets only expected errors",
@@ -281,17 +290,22 @@ final class TransactionLoop {
                             coordinator,
                             ApiKeys.INIT_PRODUCER_ID,
                             Errors.forCode(answer.errorCode()))) {
-                        producerId = answer.producerId();
-                        epoch = answer.producerEpoch();
-                        needsNewEpoch = false;
-                        client.promises.onProducerId(transactionalId, producerId);
+                        continueAs(answer.producerId(), answer.producerEpoch());
                         outcomes.sessionBegan(producer(), begunBefore);
-                        batches.sessionBegan(producerId, epoch);
                         work.sessionBegan();
                         become(isRetiring ? Phase.RETIRED : Phase.IDLE);
                     }
                 });
         return Node.NEVER;
+    }
+
+    private void continueAs(long newProducerId, short newEpoch) {
+        producerId = newProducerId;
+        epoch = newEpoch;
+        needsNewEpoch = false;
+        client.promises.onProducerId(transactionalId, producerId);
+        outcomes.epochGiven(producer());
+        batches.sessionBegan(producerId, epoch);
     }
 
     private TransactionMessages.Producer producer() {
@@ -449,11 +463,7 @@ final class TransactionLoop {
                     Errors error = Errors.forCode(answer.errorCode());
                     if (isDone(coordinator, ApiKeys.END_TXN, error)) {
                         if (leavesAdding()) {
-                            producerId = answer.producerId();
-                            epoch = answer.producerEpoch();
-                            needsNewEpoch = false;
-                            client.promises.onProducerId(transactionalId, producerId);
-                            batches.sessionBegan(producerId, epoch);
+                            continueAs(answer.producerId(), answer.producerEpoch());
                         }
                         ended(commits);
                     }

@@ -22,6 +22,13 @@ final class TransactionMessages {
     /// A producer with its transactional id.
     record Producer(String transactionalId, long id, short epoch) {}
 
+    /// Whether an error says that the transactional id has used up its epochs, and has the next
+    /// producer id now.
+    static boolean isReplaced(Errors error, short epoch) {
+        return error == Errors.INVALID_PRODUCER_ID_MAPPING
+                && epoch >= TransactionOptions.LAST_EPOCH - TransactionOptions.EPOCHS_LEFT_MAX;
+    }
+
     static AddPartitionsToTxnRequestData addPartitions(
             Producer producer, SortedSet<TopicPartition> partitions) {
         AddPartitionsToTxnTopicCollection topics = new AddPartitionsToTxnTopicCollection();

@@ -12,19 +12,29 @@ import java.util.random.RandomGenerator;
 /// @param readers how many clients read only committed transactions
 /// @param crashIntervalMsMax the longest pause between two crashes of their clients; 0 when none
 ///   crashes
+/// @param firstEpoch of a new transactional id: 0, or one of the last
 /// @param settings every node's settings
 record TransactionOptions(
         List<Session> sessions,
         int readers,
         long crashIntervalMsMax,
+        short firstEpoch,
         Map<String, String> settings) {
     /// The topic that pipelines write to.
     static final String RESULTS = Options.Topic.KEPT + "-results";
 
+    /// The last epoch that a producer may get. The one above it is left for fencing it.
+    static final short LAST_EPOCH = Short.MAX_VALUE - 1;
+
+    /// In a run that begins near the last epoch, at most this many are left.
+    static final int EPOCHS_LEFT_MAX = 6;
+
+    private static final List<Kind> USUAL_KINDS = List.of(Kind.PRODUCER, Kind.PIPELINE, Kind.GROUP);
+
     private static final int[] LONGEST_PAUSES_MS = {1, 20, 100};
 
     private static final TransactionOptions NONE =
-            new TransactionOptions(List.of(), 0, 0, Map.of());
+            new TransactionOptions(List.of(), 0, 0, (short) 0, Map.of());
 
     enum Kind {
         PRODUCER("payments"),
@@ -33,7 +43,10 @@ record TransactionOptions(
         PIPELINE("pipeline"),
 
         /// Its clients are members of a group, with a transactional id each.
-        GROUP("stream");
+        GROUP("stream"),
+
+        /// Its clients have a transactional id each, and commit the same offsets of one group.
+        OVERLAPPING("overlapping");
 
         private final String prefix;
 
@@ -46,24 +59,31 @@ record TransactionOptions(
     record Session(String name, Kind kind, int clients, TransactionLoop.Habits habits) {}
 
     boolean hasPipeline() {
-        return sessions.stream().anyMatch(session -> session.kind != Kind.PRODUCER);
+        return sessions.stream().anyMatch(session -> session.kind == Kind.PIPELINE || session.kind == Kind.GROUP);
     }
 
-    static TransactionOptions draw(RandomGenerator random, int brokers) {
+    /// @param ofRare draws overlapping producers and the first epoch
+    static TransactionOptions draw(RandomGenerator random, RandomGenerator ofRare, int brokers) {
         if (random.nextInt(3) == 0) {
             return NONE;
         }
         List<Session> sessions = new ArrayList<>();
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
-            Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+            Kind kind = USUAL_KINDS.get(random.nextInt(USUAL_KINDS.size()));
             sessions.add(
                     new Session(
                             kind.prefix + "-" + i, kind, 1 + random.nextInt(2), habits(random)));
         }
+        if (ofRare.nextInt(3) == 0) {
+            Kind kind = Kind.OVERLAPPING;
+            sessions.add(new Session(kind.prefix, kind, 2 + ofRare.nextInt(2), habits(ofRare)));
+        }
+        int firstEpoch = ofRare.nextInt(3) == 0 ? LAST_EPOCH - ofRare.nextInt(EPOCHS_LEFT_MAX + 1) : 0;
         return new TransactionOptions(
                 sessions,
                 1 + random.nextInt(2),
                 random.nextInt(3) == 0 ? 0 : 500 + random.nextInt(8_000),
+                (short) firstEpoch,
                 settings(random, brokers));
     }
 

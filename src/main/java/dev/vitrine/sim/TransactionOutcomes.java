@@ -27,6 +27,7 @@ final class TransactionOutcomes {
     static final String FENCED = "a fenced producer's records are never visible";
     static final String OUTPUTS = "no offset is committed without its outputs";
     static final String OFFSETS = "no output is visible without its offsets";
+    static final String CAN_BE_FENCED = "a producer gets an epoch that can be raised";
     static final String STABLE = "the last stable offset does not pass an open transaction";
     static final String STABLE_GROWS = "a leader's last stable offset does not decrease";
 
@@ -95,6 +96,7 @@ final class TransactionOutcomes {
 
     private final CommittedLogs committedLogs;
     private final ClientPromises.Report report;
+    private final OverlappingOffsets overlapping;
     private final List<Transaction> transactions = new ArrayList<>();
     private final Map<Long, Transaction> byRecord = new TreeMap<>();
     private final Map<TopicPartition, Log> logs = new TreeMap<>();
@@ -115,6 +117,11 @@ final class TransactionOutcomes {
     TransactionOutcomes(CommittedLogs committedLogs, ClientPromises.Report report) {
         this.committedLogs = committedLogs;
         this.report = report;
+        this.overlapping = new OverlappingOffsets(report);
+    }
+
+    OverlappingOffsets overlapping() {
+        return overlapping;
     }
 
     long committedCount() {
@@ -155,6 +162,7 @@ final class TransactionOutcomes {
     /// The producer learned that its transaction is decided.
     void decided(Transaction transaction, boolean commit) {
         transaction.committed = commit;
+        overlapping.decided(transaction.number, commit);
         if (commit) {
             committedCount++;
         } else {
@@ -166,6 +174,13 @@ final class TransactionOutcomes {
     /// A producer learned that another one has its transactional id.
     void fenced() {
         fencedCount++;
+    }
+
+    /// A coordinator gave a producer its id and epoch. The marker that fences it needs a higher one.
+    void epochGiven(TransactionMessages.Producer producer) {
+        if (producer.epoch() < 0 || producer.epoch() > TransactionOptions.LAST_EPOCH) {
+            report.broken(CAN_BE_FENCED, producer.toString());
+        }
     }
 
     /// How many transactions have begun.
@@ -226,9 +241,14 @@ final class TransactionOutcomes {
             return byRecord.get(RecordIds.id(record));
         }
         GroupRecord known = GroupRecord.decode(record.key(), record.value()).orElse(null);
-        return known instanceof GroupRecord.OffsetCommitted offset && !offset.metadata().isEmpty()
-                ? transactions.get(Integer.parseInt(offset.metadata()))
-                : null;
+        if (!(known instanceof GroupRecord.OffsetCommitted offset) || offset.metadata().isEmpty()) {
+            return null;
+        }
+        Transaction in = transactions.get(Integer.parseInt(offset.metadata()));
+        if (offset.group().equals(OverlappingOffsets.GROUP)) {
+            overlapping.stored(in.number, offset.offset(), record.offset());
+        }
+        return in;
     }
 
     private void ended(TopicPartition place, long producerId, boolean commits, long offset) {
@@ -243,6 +263,7 @@ final class TransactionOutcomes {
         }
         for (Transaction each : open.transactions.values()) {
             each.markers.put(place, commits);
+            overlapping.decided(each.number, commits);
             if (commits && each.isFenced) {
                 broken(FENCED, each, place);
             }
@@ -302,6 +323,9 @@ final class TransactionOutcomes {
     /// Committed transactions of a group follow each other without a gap and without an overlap: so
     /// every input is processed exactly once.
     private void advance(Transaction transaction, TopicPartition input, Inputs read) {
+        if (read.group.equals(OverlappingOffsets.GROUP)) {
+            return;
+        }
         Long before = reached.put(read.group + " " + input, read.to);
         if (read.from != (before == null ? 0 : before)) {
             report.broken(

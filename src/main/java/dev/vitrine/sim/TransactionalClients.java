@@ -42,7 +42,7 @@ final class TransactionalClients {
                 int number = NUMBERS_FROM + writers.size();
                 Machine writer = add.apply(env -> writer(name, number, session, env));
                 writers.add(writer);
-                if (i == 0 || session.kind() == TransactionOptions.Kind.GROUP) {
+                if (i == 0 || session.kind() == TransactionOptions.Kind.GROUP || session.kind() == TransactionOptions.Kind.OVERLAPPING) {
                     last.add(writer);
                 }
             }
@@ -105,6 +105,8 @@ final class TransactionalClients {
                             options.fetch(),
                             session.habits(),
                             requestTimeoutMs);
+            case OVERLAPPING ->
+                    new SimOverlappingProducer(name, number, env, promises, options.brokers(), partitions(false).getFirst(), session.habits(), requestTimeoutMs);
         };
     }
 
