@@ -40,6 +40,8 @@ public enum Term {
     TRANSACTION("transaction"),
     READ_COMMITTED("read_committed"),
     LAST_STABLE_OFFSET("last stable offset"),
+    MARKER("marker"),
+    TRANSACTION_COORDINATOR("transaction coordinator"),
     FENCED_PRODUCER("fenced producer"),
     EXACTLY_ONCE("exactly once"),
     UNCLEAN_ELECTION("unclean leader election"),

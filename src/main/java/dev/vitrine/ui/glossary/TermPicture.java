@@ -110,7 +110,9 @@ record TermPicture(
             case IDEMPOTENCE -> of("sent-twice", SHOP, FIRST).withAll();
             case TRANSACTION, READ_COMMITTED, LAST_STABLE_OFFSET ->
                     of("open-transaction", ROW).withAll();
-            case FENCED_PRODUCER -> of("fenced-producer", SHOP, FIRST).withAll();
+            case MARKER -> of("fenced-producer", ROW).withAll();
+            case TRANSACTION_COORDINATOR, FENCED_PRODUCER ->
+                    of("fenced-producer", SHOP, FIRST).withAll();
             case EXACTLY_ONCE -> of("exactly-once", FIRST).withAll();
             case UNCLEAN_ELECTION ->
                     of("unclean-election", FIRST, SECOND).with(OFFSET, LEADER, REPLICA);
