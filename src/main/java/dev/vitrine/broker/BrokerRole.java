@@ -1,6 +1,5 @@
 package dev.vitrine.broker;
 
-import dev.vitrine.controller.Feature;
 import dev.vitrine.broker.api.AlterReplicaLogDirsApi;
 import dev.vitrine.broker.api.ApiSupport;
 import dev.vitrine.broker.api.ApiVersionsApi;
@@ -37,6 +36,7 @@ import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.controller.BrokerRegistration;
 import dev.vitrine.controller.ClusterImage;
 import dev.vitrine.controller.Controller;
+import dev.vitrine.controller.Feature;
 import dev.vitrine.coordinator.StoredRecord;
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.Event;
@@ -152,7 +152,7 @@ final class BrokerRole implements IsrPort {
         transactions =
                 new TransactionCoordinator(
                         TransactionConfig.of(config.settings(), config.firstProducerEpoch()),
-() -> image.featureLevel(Feature.TRANSACTION_VERSION),
+                        () -> image.featureLevel(Feature.TRANSACTION_VERSION),
                         env.clock(),
                         (partition, record, done) ->
                                 states.append(partition, null, List.of(record), done),

@@ -45,8 +45,31 @@ public record NodeConfig(
     }
 
     /// A node whose producers begin with epoch 0, as in Kafka.
-    public NodeConfig(int nodeId, boolean broker, boolean controller, int brokers, List<ControllerEndpoint> voters, String clusterId, int brokerPort, int controllerPort, String rack, Settings settings, boolean isRepeatable) {
-        this(nodeId, broker, controller, brokers, voters, clusterId, brokerPort, controllerPort, rack, settings, isRepeatable, (short) 0);
+    public NodeConfig(
+            int nodeId,
+            boolean broker,
+            boolean controller,
+            int brokers,
+            List<ControllerEndpoint> voters,
+            String clusterId,
+            int brokerPort,
+            int controllerPort,
+            String rack,
+            Settings settings,
+            boolean isRepeatable) {
+        this(
+                nodeId,
+                broker,
+                controller,
+                brokers,
+                voters,
+                clusterId,
+                brokerPort,
+                controllerPort,
+                rack,
+                settings,
+                isRepeatable,
+                (short) 0);
     }
 
     /// The settings as in the node's properties file, with its id, roles and listeners.

@@ -413,7 +413,8 @@ final class ConsumerGroups {
                         throw new GroupRequestException(
                                 Errors.NON_EMPTY_GROUP, Errors.NON_EMPTY_GROUP.message());
                     }
-                    List<GroupRecord> records = new ArrayList<>(shard.tombstones(groupId, _ -> true));
+                    List<GroupRecord> records =
+                            new ArrayList<>(shard.tombstones(groupId, _ -> true));
                     records.addAll(group.tombstones());
                     return new Decision<>(records, true, () -> events.deleted(groupId, why));
                 },

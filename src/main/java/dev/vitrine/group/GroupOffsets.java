@@ -120,8 +120,10 @@ final class GroupOffsets {
     /// The partitions with an offset that is committed or in flight; some may be there twice.
     List<TopicPartition> partitions() {
         List<TopicPartition> known = new ArrayList<>();
-        committed.forEach((topic, all) -> all.keySet().forEach(p -> known.add(new TopicPartition(topic, p))));
-        inFlight.forEach((topic, all) -> all.keySet().forEach(p -> known.add(new TopicPartition(topic, p))));
+        committed.forEach(
+                (topic, all) -> all.keySet().forEach(p -> known.add(new TopicPartition(topic, p))));
+        inFlight.forEach(
+                (topic, all) -> all.keySet().forEach(p -> known.add(new TopicPartition(topic, p))));
         return known;
     }
 }

@@ -1,8 +1,8 @@
 package dev.vitrine.group;
 
-import dev.vitrine.event.TopicPartition;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Reason;
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.group.GroupRecord.GroupForgotten;
 
 import org.apache.kafka.common.protocol.Errors;
@@ -128,7 +128,8 @@ final class OffsetDeletions {
     /// Deletes the offsets of a deleted topic. No client waits for an answer.
     void onTopicDeleted(Shard shard, String topic) {
         for (String groupId : List.copyOf(shard.groups.keySet())) {
-            List<GroupRecord> tombstones = shard.tombstones(groupId, each -> each.topic().equals(topic));
+            List<GroupRecord> tombstones =
+                    shard.tombstones(groupId, each -> each.topic().equals(topic));
             forget(shard, groupId, tombstones, TOPIC_DELETED, _ -> {});
         }
     }

@@ -74,7 +74,9 @@ final class OffsetExpiry {
                         return;
                     }
                     partitions.forEach((p, offset) -> {
-                        if (expired.size() < TOMBSTONES_MAX && isOver(group, offset) && !shard.transactional.isOpen(group.groupId(), topic, p)) {
+                        if (expired.size() < TOMBSTONES_MAX
+                                && isOver(group, offset)
+                                && !shard.transactional.isOpen(group.groupId(), topic, p)) {
                             expired.add(new OffsetForgotten(group.groupId(), topic, p));
                         }
                     });

@@ -196,7 +196,8 @@ final class OffsetRequests {
     }
 
     private void emit(OffsetCommitted r) {
-        events.committed(r.group(), r.topic(), r.partition(), r.offset(), r.commitTimestampMs(), false);
+        events.committed(
+                r.group(), r.topic(), r.partition(), r.offset(), r.commitTimestampMs(), false);
     }
 
     /// Replaces the result of the partitions whose write failed. The others keep their own error.

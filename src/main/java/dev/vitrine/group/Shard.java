@@ -1,11 +1,9 @@
 package dev.vitrine.group;
 
-import dev.vitrine.event.TopicPartition;
-import java.util.function.Predicate;
-import java.util.TreeSet;
 import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.CoordinatorShard;
 import dev.vitrine.coordinator.TransactionalProducer;
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.group.GroupRecord.GroupForgotten;
 import dev.vitrine.group.GroupRecord.GroupStored;
 import dev.vitrine.group.GroupRecord.OffsetCommitted;
@@ -16,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The groups in one partition of `__consumer_offsets`, for one leader epoch of this broker. A
 /// shard is loaded, then active, then closed forever.
@@ -94,7 +94,8 @@ final class Shard extends CoordinatorShard {
         }
         return known.stream()
                 .filter(chosen)
-                .<GroupRecord>map(each -> new OffsetForgotten(groupId, each.topic(), each.partition()))
+                .<GroupRecord>map(
+                        each -> new OffsetForgotten(groupId, each.topic(), each.partition()))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.vitrine.group;
 
-import java.util.TreeSet;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.group.GroupRecord.OffsetCommitted;
 
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The offsets that were committed inside transactions that are still open. One counts when its
 /// transaction is committed, unless a later record in the log counts already: the log's order

@@ -40,7 +40,7 @@ public record LogConfig(
         CleanupPolicy cleanup,
         TimestampConfig timestamps,
         Codec codec,
-long producerExpirationMs) {
+        long producerExpirationMs) {
 
     /// Kafka 4.4's defaults.
     public static final LogConfig DEFAULT =
@@ -57,7 +57,7 @@ long producerExpirationMs) {
                     CleanupPolicy.DEFAULT,
                     TimestampConfig.DEFAULT,
                     Codec.AS_SENT,
-86_400_000);
+                    86_400_000);
 
     public LogConfig {
         if (segmentBytes < 1 || segmentMs < 1 || indexIntervalBytes < 0 || maxMessageBytes < 0) {
@@ -84,7 +84,7 @@ long producerExpirationMs) {
                 CleanupPolicy.of(topic),
                 TimestampConfig.of(topic),
                 Codec.of(topic),
-topic.broker().intOf(BrokerSettings.PRODUCER_ID_EXPIRATION_MS));
+                topic.broker().intOf(BrokerSettings.PRODUCER_ID_EXPIRATION_MS));
     }
 
     /// Kafka has a second setting for its tests, which may be smaller.

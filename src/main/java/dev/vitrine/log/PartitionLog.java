@@ -113,8 +113,8 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /// Opens the log in a folder, or creates one at offset 0, and recovers it after a crash: checks
-    /// every batch, cuts the log at the first invalid one, and rebuilds indexes, epochs and
-    /// the states of the producers that have not expired. [#recovery] has the corrections.
+    /// every batch, cuts the log at the first invalid one, and rebuilds indexes, epochs and the
+    /// states of the producers that have not expired. [#recovery] has the corrections.
     ///
     /// @param clock the node's
     /// @param random for `segment.jitter.ms`

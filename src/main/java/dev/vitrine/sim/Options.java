@@ -122,7 +122,10 @@ record Options(
     /// @param ofTransactions draws the transactional clients
     /// @param ofRare draws the rare cases of transactions
     static Options draw(
-            RandomGenerator random, RandomGenerator change, RandomGenerator ofTransactions, RandomGenerator ofRare) {
+            RandomGenerator random,
+            RandomGenerator change,
+            RandomGenerator ofTransactions,
+            RandomGenerator ofRare) {
         int nodes = oneOf(random, 1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 6, 7);
         List<Integer> ids = new ArrayList<>();
         for (int id = 1; id <= nodes; id++) {
@@ -144,7 +147,8 @@ record Options(
             // This applies to the topic of offsets too.
             put(settings, MIN_IN_SYNC, 2);
         }
-        TransactionOptions transactions = TransactionOptions.draw(ofTransactions, ofRare, brokers.size());
+        TransactionOptions transactions =
+                TransactionOptions.draw(ofTransactions, ofRare, brokers.size());
         settings.putAll(transactions.settings());
         if (transactions.hasPipeline()) {
             topics.add(resultsTopic(ofTransactions, brokers.size()));

@@ -66,7 +66,14 @@ final class OverlappingOffsets {
         } else if (known == null || known.position < promised || known.offset != fetched.offset()) {
             report.broken(
                     LAST_COUNTS,
-                    client + " got " + fetched + ", " + known + ", but position " + promised + " is committed");
+                    client
+                            + " got "
+                            + fetched
+                            + ", "
+                            + known
+                            + ", but position "
+                            + promised
+                            + " is committed");
         }
     }
 }

@@ -257,7 +257,8 @@ enum PlantedBug {
     /// offset of the second.
     FORGETS_OVERLAPPING_OFFSETS(TransactionBugs.ForgottenOverlap::new),
 
-    /// A producer whose epochs are used up keeps its id, and gets the epoch that is left for fencing.
+    /// A producer whose epochs are used up keeps its id, and gets the epoch that is left for
+    /// fencing.
     GIVES_FENCING_EPOCH(TransactionBugs.FencingEpoch::new),
 
     /// A leader sometimes tells readers an old last stable offset.

@@ -11,7 +11,8 @@ import java.util.TreeSet;
 
 /// Commits an offset of a group in each transaction, while other producers do the same for the same
 /// partition. After each transaction it asks which offset counts ([OverlappingOffsets]).
-final class SimOverlappingProducer extends SimClient implements TransactionLoop.Work, TransactionalClient {
+final class SimOverlappingProducer extends SimClient
+        implements TransactionLoop.Work, TransactionalClient {
     /// One of this many transactions is aborted on purpose.
     private static final int ABORTS_EVERY = 5;
 
@@ -22,7 +23,15 @@ final class SimOverlappingProducer extends SimClient implements TransactionLoop.
 
     /// @param name also its transactional id
     /// @param partition it writes there, and commits the end of it
-    SimOverlappingProducer(String name, int number, Environment env, ClientPromises promises, List<Integer> brokers, TopicPartition partition, TransactionLoop.Habits habits, long requestTimeoutMs) {
+    SimOverlappingProducer(
+            String name,
+            int number,
+            Environment env,
+            ClientPromises promises,
+            List<Integer> brokers,
+            TopicPartition partition,
+            TransactionLoop.Habits habits,
+            long requestTimeoutMs) {
         super(name, env, promises, brokers, List.of(partition.topic()), requestTimeoutMs);
         this.partition = partition;
         this.transactions = new TransactionLoop(this, number, name, habits, this);

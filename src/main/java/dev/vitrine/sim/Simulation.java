@@ -95,7 +95,7 @@ public final class Simulation {
                         Seeds.stream(seed, "options", 0),
                         Seeds.stream(seed, "options", 1),
                         Seeds.stream(seed, "options", 2),
-Seeds.stream(seed, "options", 3));
+                        Seeds.stream(seed, "options", 3));
         this.changes = Seeds.stream(seed, "changes", 0);
         this.world = new World(seed, options.networkQuality(), invariants);
         invariants.watch(world);

@@ -44,7 +44,8 @@ final class StableOffsets {
         this.client = client;
         this.group = group;
         this.partitions = partitions;
-        this.coordinator = new CoordinatorLookup(client, SimClient.DATA, CoordinatorType.GROUP, group);
+        this.coordinator =
+                new CoordinatorLookup(client, SimClient.DATA, CoordinatorType.GROUP, group);
     }
 
     /// Begins to ask, in place of an earlier fetch that has no result yet.
@@ -72,7 +73,11 @@ final class StableOffsets {
         }
         OffsetFetchRequestGroup wanted = new OffsetFetchRequestGroup().setGroupId(group);
         partitions.forEach(each ->
-                wanted.topics().add(new OffsetFetchRequestTopics().setName(each.topic()).setPartitionIndexes(List.of(each.partition()))));
+                wanted.topics()
+                        .add(
+                                new OffsetFetchRequestTopics()
+                                        .setName(each.topic())
+                                        .setPartitionIndexes(List.of(each.partition()))));
         int asked = fetchNumber;
         asks = true;
         client.request(
@@ -110,14 +115,18 @@ final class StableOffsets {
                         new Fetched(partition.committedOffset(), partition.metadata()));
             }
         }
-        boolean isOutdated = client.promises.outdatedOffsets().contains(client.name, client.answeredCorrelationId());
+        boolean isOutdated =
+                client.promises
+                        .outdatedOffsets()
+                        .contains(client.name, client.answeredCorrelationId());
         if (error == Errors.NONE && !isOutdated) {
             waiting = null;
             then.accept(found);
             return;
         }
         if (error != Errors.NONE && !SimProducer.isRetriable(error)) {
-            client.promises.broken("a client gets only expected errors", client.name + " OffsetFetch: " + error);
+            client.promises.broken(
+                    "a client gets only expected errors", client.name + " OffsetFetch: " + error);
         }
         coordinator.forget();
     }

@@ -59,7 +59,8 @@ record TransactionOptions(
     record Session(String name, Kind kind, int clients, TransactionLoop.Habits habits) {}
 
     boolean hasPipeline() {
-        return sessions.stream().anyMatch(session -> session.kind == Kind.PIPELINE || session.kind == Kind.GROUP);
+        return sessions.stream()
+                .anyMatch(session -> session.kind == Kind.PIPELINE || session.kind == Kind.GROUP);
     }
 
     /// @param ofRare draws overlapping producers and the first epoch
@@ -78,7 +79,8 @@ record TransactionOptions(
             Kind kind = Kind.OVERLAPPING;
             sessions.add(new Session(kind.prefix, kind, 2 + ofRare.nextInt(2), habits(ofRare)));
         }
-        int firstEpoch = ofRare.nextInt(3) == 0 ? LAST_EPOCH - ofRare.nextInt(EPOCHS_LEFT_MAX + 1) : 0;
+        int firstEpoch =
+                ofRare.nextInt(3) == 0 ? LAST_EPOCH - ofRare.nextInt(EPOCHS_LEFT_MAX + 1) : 0;
         return new TransactionOptions(
                 sessions,
                 1 + random.nextInt(2),

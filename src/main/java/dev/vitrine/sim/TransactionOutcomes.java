@@ -176,7 +176,8 @@ final class TransactionOutcomes {
         fencedCount++;
     }
 
-    /// A coordinator gave a producer its id and epoch. The marker that fences it needs a higher one.
+    /// A coordinator gave a producer its id and epoch. The marker that fences it needs a higher
+    /// one.
     void epochGiven(TransactionMessages.Producer producer) {
         if (producer.epoch() < 0 || producer.epoch() > TransactionOptions.LAST_EPOCH) {
             report.broken(CAN_BE_FENCED, producer.toString());
@@ -195,7 +196,7 @@ final class TransactionOutcomes {
     void sessionBegan(TransactionMessages.Producer session, int begunBefore) {
         for (Transaction each : transactions) {
             if (each.producer.transactionalId().equals(session.transactionalId())) {
-                each.isFenced |= 
+                each.isFenced |=
                         each.producer.id() == session.id()
                                 ? each.producer.epoch() < session.epoch()
                                 : each.number < begunBefore;

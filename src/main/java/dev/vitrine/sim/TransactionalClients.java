@@ -42,7 +42,9 @@ final class TransactionalClients {
                 int number = NUMBERS_FROM + writers.size();
                 Machine writer = add.apply(env -> writer(name, number, session, env));
                 writers.add(writer);
-                if (i == 0 || session.kind() == TransactionOptions.Kind.GROUP || session.kind() == TransactionOptions.Kind.OVERLAPPING) {
+                if (i == 0
+                        || session.kind() == TransactionOptions.Kind.GROUP
+                        || session.kind() == TransactionOptions.Kind.OVERLAPPING) {
                     last.add(writer);
                 }
             }
@@ -106,7 +108,15 @@ final class TransactionalClients {
                             session.habits(),
                             requestTimeoutMs);
             case OVERLAPPING ->
-                    new SimOverlappingProducer(name, number, env, promises, options.brokers(), partitions(false).getFirst(), session.habits(), requestTimeoutMs);
+                    new SimOverlappingProducer(
+                            name,
+                            number,
+                            env,
+                            promises,
+                            options.brokers(),
+                            partitions(false).getFirst(),
+                            session.habits(),
+                            requestTimeoutMs);
         };
     }
 

@@ -10,7 +10,8 @@ final class CoordinatorAbort {
     /// @param version the cluster's `transaction.version`
     /// @param newProducerId -1 when there is none yet
     /// @return empty when the abort uses up the epochs, and needs a new producer id first
-    static Optional<Transaction> of(Transaction open, int version, long newProducerId, long dateMs) {
+    static Optional<Transaction> of(
+            Transaction open, int version, long newProducerId, long dateMs) {
         if (version < Transaction.RAISES_EPOCH) {
             return Optional.of(open.fenced(dateMs));
         }

@@ -18,21 +18,32 @@ sealed interface SessionStart {
     /// For a new transactional id.
     ///
     /// @param newProducerId -1 when there is none yet
-    static SessionStart first(InitProducerId request, long newProducerId, short epoch, long dateMs) {
+    static SessionStart first(
+            InitProducerId request, long newProducerId, short epoch, long dateMs) {
         return newProducerId == Transaction.NO_PRODUCER
                 ? new NeedsProducerId()
-                : new Begin(Transaction.created(request.transactionalId(), newProducerId, epoch, request.timeoutMs(), dateMs));
+                : new Begin(
+                        Transaction.created(
+                                request.transactionalId(),
+                                newProducerId,
+                                epoch,
+                                request.timeoutMs(),
+                                dateMs));
     }
 
     /// @param version the cluster's `transaction.version`
     /// @param newProducerId -1 when there is none yet
-    static SessionStart of(InitProducerId request, Transaction now, int version, long newProducerId, long dateMs) {
+    static SessionStart of(
+            InitProducerId request, Transaction now, int version, long newProducerId, long dateMs) {
         if (request.continues() && !isProducerOf(now, request)) {
             return new Refused(Errors.PRODUCER_FENCED);
         }
         return switch (now.state()) {
             case PREPARE_COMMIT, PREPARE_ABORT -> new Refused(Errors.CONCURRENT_TRANSACTIONS);
-            case ONGOING -> CoordinatorAbort.of(now, version, newProducerId, dateMs).<SessionStart>map(AbortFirst::new).orElseGet(NeedsProducerId::new);
+            case ONGOING ->
+                    CoordinatorAbort.of(now, version, newProducerId, dateMs)
+                            .<SessionStart>map(AbortFirst::new)
+                            .orElseGet(NeedsProducerId::new);
             case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT ->
                     next(request, now, newProducerId, dateMs);
         };

@@ -24,6 +24,8 @@ final class Shard extends CoordinatorShard {
 
     /// Whether this broker still coordinates a transaction, and has decided nothing about it since.
     boolean isUnchanged(Transaction known) {
-        return !isClosed() && !deciding.contains(known.id()) && known.equals(transactions.get(known.id()));
+        return !isClosed()
+                && !deciding.contains(known.id())
+                && known.equals(transactions.get(known.id()));
     }
 }

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 /// record of `__transaction_state`. It never changes: a decision makes a new one, which counts when
 /// it is committed.
 ///
-/// @param previousProducerId the producer id in the record before. It is another one only
-///   right after the epochs were used up; -1 when it was not stored
+/// @param previousProducerId the producer id in the record before. It is another one only right
+///   after the epochs were used up; -1 when it was not stored
 /// @param nextProducerId the producer after this transaction, whose end uses up the epochs; -1 for
 ///   the same
 /// @param epoch of the producer; once a transaction of the newer protocol is decided, the one after
@@ -55,7 +55,8 @@ public record Transaction(
     }
 
     /// A new transactional id.
-    static Transaction created(String id, long producerId, short epoch, int timeoutMs, long dateMs) {
+    static Transaction created(
+            String id, long producerId, short epoch, int timeoutMs, long dateMs) {
         return new Transaction(
                 id,
                 producerId,
@@ -105,11 +106,7 @@ public record Transaction(
     }
 
     private Transaction session(
-            long newProducerId,
-            short newEpoch,
-            short newLastEpoch,
-            int newTimeoutMs,
-            long dateMs) {
+            long newProducerId, short newEpoch, short newLastEpoch, int newTimeoutMs, long dateMs) {
         return new Transaction(
                 id,
                 newProducerId,
@@ -154,8 +151,8 @@ public record Transaction(
                 OLDER);
     }
 
-    /// The transaction, decided so that its producer can continue with the next epoch. It may
-    /// have no partitions, and then it begins only now.
+    /// The transaction, decided so that its producer can continue with the next epoch. It may have
+    /// no partitions, and then it begins only now.
     ///
     /// @param newProducerId for after this transaction; it counts only when the epochs are used up
     Transaction decidedAndRaised(boolean commit, long newProducerId, long dateMs) {
@@ -168,7 +165,8 @@ public record Transaction(
                         state == TransactionState.ONGOING ? startDateMs : dateMs,
                         dateMs,
                         RAISES_EPOCH);
-        return decided.withProducers(producerId, isUsedUp() ? newProducerId : NO_PRODUCER, decided.epoch);
+        return decided.withProducers(
+                producerId, isUsedUp() ? newProducerId : NO_PRODUCER, decided.epoch);
     }
 
     /// The open transaction, aborted below `transaction.version=2`. Its producer cannot continue.

@@ -15,7 +15,11 @@ import dev.vitrine.config.Settings;
 ///   (`transaction.remove.expired.transaction.cleanup.interval.ms`)
 /// @param firstEpoch the epoch with which a new transactional id begins
 public record TransactionConfig(
-        int timeoutMaxMs, long timeoutCheckMs, long idExpirationMs, long idExpirationCheckMs, short firstEpoch) {
+        int timeoutMaxMs,
+        long timeoutCheckMs,
+        long idExpirationMs,
+        long idExpirationCheckMs,
+        short firstEpoch) {
 
     /// The most transactional ids in one partition of `__transaction_state`. Further ones get
     /// COORDINATOR_NOT_AVAILABLE.
@@ -26,6 +30,7 @@ public record TransactionConfig(
                 settings.intOf(BrokerSettings.TRANSACTION_MAX_TIMEOUT_MS),
                 settings.intOf(BrokerSettings.TRANSACTION_TIMEOUT_CHECK_MS),
                 settings.intOf(BrokerSettings.TRANSACTIONAL_ID_EXPIRATION_MS),
-                settings.intOf(BrokerSettings.TRANSACTION_ID_EXPIRATION_CHECK_MS), firstEpoch);
+                settings.intOf(BrokerSettings.TRANSACTION_ID_EXPIRATION_CHECK_MS),
+                firstEpoch);
     }
 }

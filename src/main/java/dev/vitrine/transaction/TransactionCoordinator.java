@@ -1,6 +1,5 @@
 package dev.vitrine.transaction;
 
-import java.util.function.IntSupplier;
 import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.StoredRecord;
 import dev.vitrine.env.Clock;
@@ -20,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /// The transaction coordinator of a broker. It serves the transactional ids of every partition of
@@ -192,9 +192,14 @@ public final class TransactionCoordinator implements Coordinator {
     ///
     /// @param newProducerId in case that one is needed; -1 at first
     private void abortTimedOut(Shard shard, Transaction open, long newProducerId) {
-        Optional<Transaction> aborted = CoordinatorAbort.of(open, version.getAsInt(), newProducerId, clock.dateMs());
+        Optional<Transaction> aborted =
+                CoordinatorAbort.of(open, version.getAsInt(), newProducerId, clock.dateMs());
         if (aborted.isPresent()) {
-            decisions.decide(shard, aborted.get(), new Reason.TransactionTimedOut(open.timeoutMs()), _ -> {});
+            decisions.decide(
+                    shard,
+                    aborted.get(),
+                    new Reason.TransactionTimedOut(open.timeoutMs()),
+                    _ -> {});
             return;
         }
         producerIds.next(id -> {
@@ -284,7 +289,8 @@ public final class TransactionCoordinator implements Coordinator {
                 reject);
     }
 
-    private SessionStart start(InitProducerId request, @Nullable Transaction now, long newProducerId) {
+    private SessionStart start(
+            InitProducerId request, @Nullable Transaction now, long newProducerId) {
         return now == null
                 ? SessionStart.first(request, newProducerId, config.firstEpoch(), clock.dateMs())
                 : SessionStart.of(request, now, version.getAsInt(), newProducerId, clock.dateMs());
@@ -449,7 +455,8 @@ public final class TransactionCoordinator implements Coordinator {
     /// Calls `then` with the transaction of a producer, if it is the newest with its id.
     ///
     /// @param decides whether the request must wait for the decision before it
-    private void withProducer(ProducerClaim claim, boolean decides, Known then, Consumer<Errors> reject) {
+    private void withProducer(
+            ProducerClaim claim, boolean decides, Known then, Consumer<Errors> reject) {
         String id = claim.transactionalId();
         if (id.isEmpty()) {
             reject.accept(Errors.INVALID_REQUEST);

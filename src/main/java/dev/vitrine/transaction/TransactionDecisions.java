@@ -1,6 +1,5 @@
 package dev.vitrine.transaction;
 
-import java.util.function.IntSupplier;
 import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.StoredRecord;
 import dev.vitrine.env.Clock;
@@ -14,6 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /// Stores the decisions about transactional ids and carries them out when they are committed. Until
 /// then nothing else is decided about the same id. When a transaction is decided, its markers are
@@ -34,7 +34,11 @@ final class TransactionDecisions {
     private long nextRetryMs = Node.NEVER;
 
     TransactionDecisions(
-            IntSupplier version, Clock clock, TransactionLog log, Markers markers, TransactionEvents events) {
+            IntSupplier version,
+            Clock clock,
+            TransactionLog log,
+            Markers markers,
+            TransactionEvents events) {
         this.version = version;
         this.clock = clock;
         this.log = log;

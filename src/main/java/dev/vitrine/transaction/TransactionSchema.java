@@ -93,13 +93,17 @@ final class TransactionSchema {
         return out;
     }
 
-    private static void partitions(SchemaWriter out, SortedSet<TopicPartition> partitions, boolean isFlexible) {
+    private static void partitions(
+            SchemaWriter out, SortedSet<TopicPartition> partitions, boolean isFlexible) {
         TreeMap<String, TreeSet<Integer>> byTopic = new TreeMap<>();
         partitions.forEach(each ->
                 byTopic.computeIfAbsent(each.topic(), _ -> new TreeSet<>()).add(each.partition()));
         arrayLength(out, byTopic.size(), isFlexible);
         byTopic.forEach((topic, numbers) -> {
-            arrayLength(isFlexible ? out.compactString(topic) : out.string(topic), numbers.size(), isFlexible);
+            arrayLength(
+                    isFlexible ? out.compactString(topic) : out.string(topic),
+                    numbers.size(),
+                    isFlexible);
             numbers.forEach(out::int32);
             if (isFlexible) {
                 out.varint(0);

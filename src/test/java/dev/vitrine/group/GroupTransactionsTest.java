@@ -1,15 +1,16 @@
 package dev.vitrine.group;
 
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.coordinator.TransactionalProducer;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.List;
 
 /// Offsets that a producer commits in its transaction (KIP-447).
 final class GroupTransactionsTest {
@@ -28,7 +29,8 @@ final class GroupTransactionsTest {
         return commitInTransaction(PRODUCER, generation, memberId, offset);
     }
 
-    private Errors commitInTransaction(TransactionalProducer producer, int generation, String memberId, long offset) {
+    private Errors commitInTransaction(
+            TransactionalProducer producer, int generation, String memberId, long offset) {
         OffsetCommit plain =
                 GroupFixture.commitOf("billing", generation, memberId, "orders", offset, "");
         return fixture.send(
@@ -100,7 +102,8 @@ final class GroupTransactionsTest {
 
     @ParameterizedTest
     @CsvSource({"true, true, 9", "false, true, 9", "true, false, 5", "false, false, 5"})
-    void ofOverlappingTransactionsTheLastCommittedRecordCounts(boolean endInOrder, boolean secondCommits, long counts) {
+    void ofOverlappingTransactionsTheLastCommittedRecordCounts(
+            boolean endInOrder, boolean secondCommits, long counts) {
         commitInTransaction(PRODUCER, -1, "", 5);
         commitInTransaction(OTHER, -1, "", 9);
         Runnable first = () -> end(PRODUCER, true);
@@ -141,7 +144,10 @@ final class GroupTransactionsTest {
         switch (deleted) {
             case OFFSET ->
                     fixture.coordinator.offsetDelete(
-                            new OffsetDelete("billing", List.of(new OffsetDelete.Topic("orders", List.of(0)))), _ -> {});
+                            new OffsetDelete(
+                                    "billing",
+                                    List.of(new OffsetDelete.Topic("orders", List.of(0)))),
+                            _ -> {});
             case TOPIC -> fixture.coordinator.onTopicDeleted("orders");
             case CLASSIC_GROUP, CONSUMER_GROUP -> fixture.deleteGroup("billing");
         }

@@ -110,6 +110,6 @@ final class Configs {
                 cleanup,
                 timestamps,
                 codec,
-LogConfig.DEFAULT.producerExpirationMs());
+                LogConfig.DEFAULT.producerExpirationMs());
     }
 }

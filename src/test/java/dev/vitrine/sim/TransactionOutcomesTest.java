@@ -37,7 +37,8 @@ final class TransactionOutcomesTest {
                         producer.id(),
                         producer.epoch(),
                         0,
-                        RecordIds.record(PLACE, 0, 1_000, ByteBuffer.allocate(Long.BYTES).array())));
+                        RecordIds.record(
+                                PLACE, 0, 1_000, ByteBuffer.allocate(Long.BYTES).array())));
     }
 
     private void commit(Producer producer) {

@@ -1,8 +1,5 @@
 package dev.vitrine.transaction;
 
-import java.util.TreeMap;
-import java.util.Map;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.coordinator.StoredRecord;
@@ -13,12 +10,15 @@ import dev.vitrine.event.TransactionState;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -66,7 +66,7 @@ final class TransactionCoordinatorTest {
         coordinator =
                 new TransactionCoordinator(
                         new TransactionConfig(60_000, 1_000, 100_000, 10_000, (short) 0),
-() -> version,
+                        () -> version,
                         () -> nowMs,
                         (partition, record, done) -> pending.add(new Pending(record, done)),
                         this::nextProducerId,
@@ -518,8 +518,10 @@ final class TransactionCoordinatorTest {
         commit();
         add(0, BILLS);
         Map<TopicPartition, Errors> told = new TreeMap<>();
-        coordinator.verifyPartitions(claim(100, 0), new TreeSet<>(List.of(ORDERS, BILLS)), told::putAll);
-        assertThat(told).isEqualTo(Map.of(ORDERS, Errors.NONE, BILLS, Errors.TRANSACTION_ABORTABLE));
+        coordinator.verifyPartitions(
+                claim(100, 0), new TreeSet<>(List.of(ORDERS, BILLS)), told::putAll);
+        assertThat(told)
+                .isEqualTo(Map.of(ORDERS, Errors.NONE, BILLS, Errors.TRANSACTION_ABORTABLE));
     }
 
     // ---- what is stored -------------------------------------------------------------------------
@@ -545,7 +547,8 @@ final class TransactionCoordinatorTest {
         commit();
         assertThat(log).extracting(each -> (int) each.value().getShort(0)).containsExactly(0, 0);
         failOver(false);
-        assertThat(coordinator.describe(ID).transaction().partitions()).containsExactly(BILLS, ORDERS);
+        assertThat(coordinator.describe(ID).transaction().partitions())
+                .containsExactly(BILLS, ORDERS);
     }
 
     // ---- time and trouble -----------------------------------------------------------------------

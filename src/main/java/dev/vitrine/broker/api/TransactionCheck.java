@@ -1,8 +1,8 @@
 package dev.vitrine.broker.api;
 
-import dev.vitrine.log.PartitionLog;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.log.PartitionLog;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.transaction.ProducerClaim;
 

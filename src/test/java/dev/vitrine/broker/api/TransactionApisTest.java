@@ -1,10 +1,9 @@
 package dev.vitrine.broker.api;
 
-import dev.vitrine.log.ActiveProducer;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.vitrine.log.ActiveProducer;
 import dev.vitrine.transaction.TransactionConfig;
 import dev.vitrine.transaction.TransactionCoordinator;
 import dev.vitrine.transaction.TransactionEvents;
@@ -38,6 +37,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -51,7 +51,7 @@ final class TransactionApisTest {
     private final TransactionCoordinator transactions =
             new TransactionCoordinator(
                     TransactionConfig.of(broker.metadata.started(), (short) 0),
-() -> 2,
+                    () -> 2,
                     broker.env.clock(),
                     (partition, record, done) -> done.accept(Errors.NONE),
                     then -> then.accept(OptionalLong.of(PRODUCER)),
@@ -309,8 +309,10 @@ final class TransactionApisTest {
         broker.partition(topic)
                 .append(
                         inTransaction
-                                ? MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, epoch, 0, record)
-                                : MemoryRecords.withIdempotentRecords(Compression.NONE, producerId, epoch, 0, record),
+                                ? MemoryRecords.withTransactionalRecords(
+                                        Compression.NONE, producerId, epoch, 0, record)
+                                : MemoryRecords.withIdempotentRecords(
+                                        Compression.NONE, producerId, epoch, 0, record),
                         -1,
                         (short) 1,
                         0,
@@ -326,7 +328,11 @@ final class TransactionApisTest {
                         .setProducerId(PRODUCER)
                         .setProducerEpoch(Short.MAX_VALUE)
                         .setTransactionVersion((byte) 2)
-                        .setTopics(List.of(new WritableTxnMarkerTopic().setName("bills").setPartitionIndexes(List.of(0))));
+                        .setTopics(
+                                List.of(
+                                        new WritableTxnMarkerTopic()
+                                                .setName("bills")
+                                                .setPartitionIndexes(List.of(0))));
         assertThat(errorInBills(marker)).isEqualTo(Errors.NONE);
     }
 
