@@ -6,6 +6,9 @@ import { promisify } from 'node:util'
 
 const PHONE = { width: 360, height: 740 }
 
+// Then the letters of the stage have 8 pixels or more.
+const SCALE_MIN = 2 / 3
+
 // Returns the defects as sentences, and how many questions, pictures and pages there are. Writes
 // NAME.png and NAME.pdf beside NAME.html. Throws if the page cannot be used at all.
 export async function inspect (browser, file) {
@@ -43,7 +46,7 @@ export async function inspect (browser, file) {
     defects.push(...await overflow(page))
     defects.push(...await missingPictures(page, 'on the phone'))
     await page.screenshot({ path: file.replace(/html$/, 'png'), fullPage: true })
-    defects.push(...await enlargePictures(page))
+    defects.push(...await sizesOfPictures(page))
 
     const pages = await print(page, file.replace(/html$/, 'pdf'))
     defects.push(...await missingPictures(page, 'on paper'))
@@ -74,15 +77,16 @@ async function overflow (page) {
   return width > PHONE.width ? [`the page is ${width} pixels wide, and the phone ${PHONE.width}`] : []
 }
 
-// The phone shows each picture whole. A tap makes it large enough to read, and not the page.
-async function enlargePictures (page) {
-  const widths = () => page.locator('.picture:visible > svg').evaluateAll(all => all.map(svg => svg.getBoundingClientRect().width))
-  if ((await widths()).some(width => width > PHONE.width)) {
-    return ['a picture is cut off on the phone']
+// On the phone each picture is large enough to read. A tap shows it whole.
+async function sizesOfPictures (page) {
+  const pictures = page.locator('.picture:visible > svg')
+  const scales = await pictures.evaluateAll(all => all.map(svg => svg.getBoundingClientRect().width / svg.viewBox.baseVal.width))
+  if (scales.some(scale => scale < SCALE_MIN)) {
+    return ['a picture is too small to read on the phone']
   }
   await page.locator('.picture:visible').first().tap()
-  const [enlarged] = await widths()
-  return enlarged < 2 * PHONE.width ? ['a tap does not enlarge a picture'] : overflow(page)
+  const { width } = await pictures.first().boundingBox()
+  return width > PHONE.width ? ['a tap does not show a picture whole'] : overflow(page)
 }
 
 // Each picture of the file is shown somewhere, and no frame is empty.

@@ -177,8 +177,8 @@ public final class HandoutPage {
         }
     }
 
-    /// A phone shows the whole picture. A tap sets the checkbox, which enlarges it without a
-    /// script.
+    /// On a phone the picture is large enough to read, and can be moved sideways. A tap sets the
+    /// checkbox, which shows it whole without a script.
     private void picture(@Nullable Figure figure) {
         if (figure != null) {
             html.open("label", "class", "picture")
@@ -187,6 +187,8 @@ public final class HandoutPage {
                             "svg",
                             "viewBox",
                             viewBox(figure.shown()),
+                            "style",
+                            "--width: " + Math.round(figure.shown().width()) + "px",
                             "role",
                             "img",
                             "aria-label",
