@@ -26,7 +26,7 @@ final class OwnChanges {
     }
 
     boolean exist() {
-        return hadChanged || isExploring && count() > before;
+        return hadChanged || (isExploring && count() > before);
     }
 
     private long count() {
