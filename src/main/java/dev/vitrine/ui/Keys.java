@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.panel.DiscardSheet;
 
 import javafx.geometry.Side;
 import javafx.scene.AccessibleRole;
@@ -9,18 +10,20 @@ import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBoxBase;
 import javafx.scene.control.ListView;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The window's keys. They work everywhere except in text fields. Space presses the focused button;
-/// otherwise it pauses or resumes time.
+/// The window's keys. They work everywhere except in text fields. Space presses a button that the
+/// user has moved to with keys; otherwise it goes on in the lesson, or pauses or resumes time.
 final class Keys {
     interface Actions {
         void kill();
@@ -135,6 +138,10 @@ final class Keys {
     private final Scene scene;
     private final Actions actions;
 
+    /// Whether the user has clicked since a key last moved the focus. Then the focus is on a
+    /// control by chance, and the user does not mean to press that control again.
+    private boolean hasClicked;
+
     Keys(Scene scene, Actions actions) {
         this.scene = scene;
         this.actions = actions;
@@ -143,9 +150,14 @@ final class Keys {
     void install() {
         scene.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         scene.addEventFilter(KeyEvent.KEY_TYPED, this::typed);
+        scene.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> hasClicked = true);
     }
 
     private void pressed(KeyEvent event) {
+        KeyCode code = event.getCode();
+        if (code == KeyCode.TAB || code == KeyCode.F6 || code.isArrowKey()) {
+            hasClicked = false;
+        }
         if (event.isControlDown() || event.isAltDown() || event.isMetaDown()) {
             if (event.isShortcutDown() && shortcut(event)) {
                 event.consume();
@@ -184,12 +196,13 @@ final class Keys {
         }
     }
 
-    /// Space and Enter go on, unless a button has the focus. A number field takes digits itself.
+    /// Space and Enter go on, unless they are meant for a control. A number field takes digits
+    /// itself.
     private boolean inLesson(KeyEvent event) {
         Node owner = scene.getFocusOwner();
         return switch (event.getCode()) {
             case SPACE, ENTER -> {
-                boolean types = isTyping(owner) && !"number".equals(owner.getId());
+                boolean types = takesSpace(owner) && !"number".equals(owner.getId());
                 boolean presses = isPressed(owner) && !"main-button".equals(owner.getId());
                 yield !types && !presses && (actions.goOnInLesson() || true);
             }
@@ -299,8 +312,19 @@ final class Keys {
                 || isIn(owner, Spinner.class);
     }
 
+    /// Whether Space types into this node, or opens its list of values.
+    private boolean takesSpace(@Nullable Node owner) {
+        return owner instanceof ComboBoxBase<?> box && !box.isEditable()
+                ? box.isShowing() || !hasClicked
+                : isTyping(owner);
+    }
+
     /// Whether Space presses this node.
-    private static boolean isPressed(@Nullable Node owner) {
+    private boolean isPressed(@Nullable Node owner) {
+        // That sheet gives the focus to one of its buttons on purpose.
+        if (hasClicked && !isIn(owner, DiscardSheet.class)) {
+            return owner instanceof MenuButton menu && menu.isShowing();
+        }
         return isIn(owner, ButtonBase.class)
                 || owner != null && PRESSED.contains(owner.getAccessibleRole());
     }

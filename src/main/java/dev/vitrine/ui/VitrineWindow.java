@@ -432,6 +432,8 @@ final class VitrineWindow implements AutoCloseable {
         challenges.refresh();
         bar.backToLesson("");
         lessonLayout.shownProperty().set(true);
+        // The button that led here disappears, and some other button would get the focus.
+        lessonLayout.view().focusText();
     }
 
     /// Shows the cluster of the lesson with all panels.

@@ -29,8 +29,7 @@ final class ChallengeJourneyTest {
     @Test
     void studentFailsTakesAHintAndSolvesTheChallenge(@TempDir Path folder) {
         Path file = LESSONS.find("challenge-lost-payments").orElseThrow();
-        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
-        try (OpenWindow open = OpenWindow.with(start, LESSONS)) {
+        try (OpenWindow open = OpenWindow.withLesson("challenge-lost-payments", LESSONS)) {
             ChallengeModel challenge = open.window().lesson().challenge();
             awaitState(challenge, State.CHANGING);
 

@@ -28,9 +28,7 @@ final class FirstLessonsJourneyTest {
 
     @Test
     void studentGoesOneStepBackAndReadsWithAScreenReader() {
-        Path file = LESSONS.find("first-record").orElseThrow();
-        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
-        try (OpenWindow open = OpenWindow.with(start, LESSONS)) {
+        try (OpenWindow open = OpenWindow.withLesson("first-record", LESSONS)) {
             LessonModel lesson = open.window().lesson();
             LessonStudent student = new LessonStudent(open, false);
             Await.until("the first step", student::waits);
@@ -97,9 +95,7 @@ final class FirstLessonsJourneyTest {
     }
 
     private static OpenWindow openFirstLesson() {
-        Path file = LESSONS.find("first-record").orElseThrow();
-        return OpenWindow.with(
-                new StartOptions(3, 0, file, null, 1, null, null, false, null), LESSONS);
+        return OpenWindow.withLesson("first-record", LESSONS);
     }
 
     private static String text(OpenWindow open, String id) {
@@ -152,8 +148,7 @@ final class FirstLessonsJourneyTest {
     @MethodSource("lessons")
     void lessonIsPlayedToItsEnd(String id, boolean acts) {
         Path file = LESSONS.find(id).orElseThrow();
-        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
-        try (OpenWindow open = OpenWindow.with(start, LESSONS)) {
+        try (OpenWindow open = OpenWindow.withLesson(id, LESSONS)) {
             Phase phase = new LessonStudent(open, acts).playToItsEnd();
             assertThat(phase)
                     .as(Fx.on(() -> open.window().lesson().narrationProperty().get()))

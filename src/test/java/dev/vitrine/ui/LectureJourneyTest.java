@@ -58,9 +58,7 @@ final class LectureJourneyTest {
     }
 
     private void teach(Runnable journey) {
-        Path file = LESSONS.find("first-record").orElseThrow();
-        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
-        try (OpenWindow opened = OpenWindow.with(start, LESSONS)) {
+        try (OpenWindow opened = OpenWindow.withLesson("first-record", LESSONS)) {
             open = opened;
             lesson = opened.window().lesson();
             Await.until("the first step", this::waits);

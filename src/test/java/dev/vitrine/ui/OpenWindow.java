@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -8,11 +9,14 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 
+import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
@@ -26,9 +30,11 @@ import org.testfx.service.query.impl.PointQueryBase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A real window over a real cluster, for a test's eyes and hands.
 final class OpenWindow implements AutoCloseable {
@@ -104,6 +110,21 @@ final class OpenWindow implements AutoCloseable {
         Await.until("the cluster runs", () -> opened.window.session() != null);
         opened.session().awaitReady();
         Await.until("three brokers on the stage", () -> opened.hasFact("broker-3"));
+        return opened;
+    }
+
+    /// Starts a lesson as people do: on the first screen, from the list, with the mouse.
+    static OpenWindow withLesson(String id, LessonLibrary lessons) {
+        OpenWindow opened =
+                with(new StartOptions(3, 0, null, null, 1, null, null, true, null), lessons);
+        opened.click("#to-lessons");
+        opened.startFromList(id);
+        Await.until(
+                "the lesson " + id,
+                () -> {
+                    Lesson played = opened.window.lesson().lessonProperty().get();
+                    return played != null && played.id().equals(id);
+                });
         return opened;
     }
 
@@ -199,10 +220,52 @@ final class OpenWindow implements AutoCloseable {
 
     /// Chooses a lesson in the list, and starts it.
     void startLesson(String id) {
-        Await.until("the list", () -> window.scene().lookup("#lesson-" + id) != null);
-        press("#lesson-" + id);
-        press("#start-" + id);
+        startFromList(id);
         exploreFreely();
+    }
+
+    /// Clicks a lesson in the list that is shown, and then its button.
+    private void startFromList(String id) {
+        click("#lesson-" + id);
+        click("#start-" + id);
+        Await.until("the lesson view", () -> window.layout().isShown());
+    }
+
+    /// Waits until something is shown, scrolls to it, and clicks it. Both layouts have some ids.
+    void click(String css) {
+        Await.until(css, () -> visible(css).isPresent());
+        clickOn(() -> {
+            Node target = visible(css).orElseThrow();
+            scrollTo(target);
+            Bounds at = target.localToScreen(target.getLayoutBounds());
+            return new Point2D(at.getCenterX(), at.getCenterY());
+        });
+    }
+
+    private Optional<Node> visible(String css) {
+        Parent root = window.scene().getRoot();
+        root.applyCss();
+        root.layout();
+        return root.lookupAll(css).stream()
+                .filter(each -> withParents(each).allMatch(Node::isVisible))
+                .findFirst();
+    }
+
+    private static Stream<Node> withParents(Node node) {
+        return Stream.iterate(node, Objects::nonNull, Node::getParent);
+    }
+
+    private static void scrollTo(Node target) {
+        for (Node each : withParents(target).toList()) {
+            if (each instanceof ScrollPane scroll) {
+                Node content = scroll.getContent();
+                double y = content.sceneToLocal(target.localToScene(0, 0)).getY();
+                double shown = scroll.getViewportBounds().getHeight();
+                double hidden = Math.max(1, content.getLayoutBounds().getHeight() - shown);
+                scroll.setVvalue(Math.clamp((y - shown / 2) / hidden, 0, 1));
+                scroll.layout();
+            }
+        }
     }
 
     /// Shows all panels around a lesson.

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.lesson;
 
+import javafx.scene.AccessibleRole;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -39,6 +40,8 @@ final class EndingPage extends VBox {
         this.glossary = glossary;
         this.actions = actions;
         setId("ending");
+        setFocusTraversable(true);
+        setAccessibleRole(AccessibleRole.TEXT);
         getStyleClass().add(LessonStyles.STRIP);
         for (Observable each :
                 List.of(
@@ -62,6 +65,7 @@ final class EndingPage extends VBox {
         Phase phase = model.phaseProperty().get();
         VBox column = new VBox(10);
         if (phase == Phase.FAILED) {
+            setAccessibleText(model.narrationProperty().get());
             column.getChildren()
                     .add(PanelParts.text(model.narrationProperty().get(), LessonStyles.SENTENCE));
         } else if (ending != null) {
@@ -82,6 +86,7 @@ final class EndingPage extends VBox {
                 ending.asked() == 0
                         ? ""
                         : " " + say(PanelText.PREDICTED, ending.right(), ending.asked());
+        setAccessibleText(end + predicted);
         column.getChildren().add(PanelParts.text(end + predicted, LessonStyles.SENTENCE));
         if (!ending.terms().isEmpty()) {
             String words = say(PanelText.NEW_WORDS, String.join(", ", ending.terms()));

@@ -218,7 +218,7 @@ public final class LessonView extends BorderPane {
         Node next = isChallenge ? challenge : isOver ? ending : strip;
         boolean hadFocus = before != null && before.isFocusWithin();
         setBottom(next);
-        if (hadFocus && next != before && next != ending) {
+        if (hadFocus && next != before) {
             // Otherwise some other button would get it, and Space would press that.
             focusText();
         }
@@ -328,7 +328,7 @@ public final class LessonView extends BorderPane {
 
     /// Moves the focus to the text, so that screen readers read it.
     public void focusText() {
-        (getBottom() == challenge ? challenge : strip).requestFocus();
+        getBottom().requestFocus();
     }
 
     /// Does what the main button says, if it can be pressed.

@@ -1,0 +1,57 @@
+package dev.vitrine.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.model.LessonModel;
+
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/// Space does what the main button says, whatever the student has clicked before.
+final class SpaceJourneyTest {
+    private static final LessonLibrary LESSONS =
+            new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+
+    /// More presses of Tab go round in circles.
+    private static final int TABS_MAX = 200;
+
+    @Test
+    void spaceGoesOnAfterClicksAndPressesAButtonAfterTab() {
+        try (OpenWindow open = OpenWindow.withLesson("first-record", LESSONS)) {
+            goesOnWithSpace(open);
+            for (String button : List.of("#show-checks", "#to-lessons", "#step-1-1")) {
+                open.click(button);
+                goesOnWithSpace(open);
+            }
+
+            ToggleButton slow = Fx.on(() -> (ToggleButton) open.node("#half-speed"));
+            for (int i = 0; i < TABS_MAX && !Fx.on(slow::isFocused); i++) {
+                open.robot.type(KeyCode.TAB);
+            }
+            open.robot.type(KeyCode.SPACE);
+            Await.until("Space presses the button", slow::isSelected);
+        }
+    }
+
+    private static void goesOnWithSpace(OpenWindow open) {
+        LessonModel lesson = open.window().lesson();
+        Await.until("the button", () -> lesson.promptProperty().get() != LessonModel.Prompt.NONE);
+        boolean showsList = Fx.on(() -> open.window().layout().view().showsLessons());
+        String before = Fx.on(() -> place(lesson));
+
+        open.robot.type(KeyCode.SPACE);
+
+        Await.until("the lesson goes on", () -> !place(lesson).equals(before));
+        assertThat(Fx.on(() -> open.window().layout().view().showsLessons())).isEqualTo(showsList);
+    }
+
+    private static String place(LessonModel lesson) {
+        return lesson.stepProperty().get() + " " + lesson.promptProperty().get();
+    }
+}
