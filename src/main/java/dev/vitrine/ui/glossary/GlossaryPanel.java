@@ -206,7 +206,7 @@ public final class GlossaryPanel extends VBox {
 
     /// @param next the term that is expanded when the row is pressed; null for none
     private Button row(Term term, @Nullable Term next) {
-        Button row = new Button(glossary().name(term));
+        Button row = PanelParts.button(glossary().name(term));
         row.setId("word-" + term.name());
         row.getStyleClass().add("v-word");
         row.setMaxWidth(Double.MAX_VALUE);

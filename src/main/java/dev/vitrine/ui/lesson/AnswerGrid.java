@@ -3,6 +3,7 @@ package dev.vitrine.ui.lesson;
 import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.model.Votes;
+import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -51,7 +52,8 @@ final class AnswerGrid extends GridPane {
             Label number = new Label(Integer.toString(i + 1));
             number.getStyleClass().add(LessonStyles.ANSWER_NUMBER);
             number.setMinWidth(Region.USE_PREF_SIZE);
-            Button answer = new Button(choice.text(), number);
+            Button answer = PanelParts.button(choice.text());
+            answer.setGraphic(number);
             answer.setId("answer-" + (i + 1));
             answer.setWrapText(true);
             answer.setMaxWidth(Double.MAX_VALUE);

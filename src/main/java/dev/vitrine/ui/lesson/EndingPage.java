@@ -165,7 +165,7 @@ final class EndingPage extends VBox {
         }
         String next = model.nextProperty().get();
         if (!next.isEmpty()) {
-            Button start = new Button(say(PanelText.NEXT, next));
+            Button start = PanelParts.button(say(PanelText.NEXT, next));
             start.setId("start-next");
             start.getStyleClass().add(LessonStyles.MAIN);
             start.setOnAction(event -> actions.startNext());

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.draw.DrawingView;
@@ -118,7 +119,7 @@ public final class LessonView extends BorderPane {
     private final EndingPage ending;
     private final ChallengeStrip challenge;
     private final ScaledDrawing stage;
-    private final Button cause = new Button();
+    private final Button cause = PanelParts.button("");
     private final DrawingView picture = new DrawingView(new StageLayout());
     private final ScaledDrawing scaledPicture = new ScaledDrawing(picture);
     private final VBox pictures = new VBox();

@@ -2,6 +2,7 @@ package dev.vitrine.ui.lesson;
 
 import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
@@ -18,7 +19,7 @@ import javafx.scene.layout.RowConstraints;
 /// A strip below the stage: what the student reads at the left, and the main button at the right.
 abstract class Strip extends GridPane {
     final LessonModel model;
-    final Button main = new Button();
+    final Button main = PanelParts.button("");
 
     /// The key that presses the main button.
     final Label keyHint = new Label();

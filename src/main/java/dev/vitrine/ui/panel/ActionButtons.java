@@ -98,7 +98,7 @@ final class ActionButtons extends VBox {
             if (made.isEmpty()) {
                 made.add(row);
             }
-            Button button = new Button(say(text));
+            Button button = PanelParts.button(say(text));
             button.setId(id + "-" + idOf(text));
             button.setAccessibleText(say(text) + " " + target);
             button.setOnAction(event -> action.accept(button));

@@ -56,7 +56,7 @@ final class AddForm extends VBox {
         refusal.maxWidthProperty().bind(fields.widthProperty());
         refusal.setMinHeight(Region.USE_PREF_SIZE);
         refusal.managedProperty().bind(refusal.textProperty().isNotEmpty());
-        submit = new Button(does);
+        submit = PanelParts.button(does);
         submit.setId(id + "-submit");
         submit.getStyleClass().add(Styles.PRIMARY);
         submit.setDefaultButton(true);
@@ -173,7 +173,7 @@ final class AddForm extends VBox {
             String tip,
             Supplier<Optional<String>> check,
             Runnable action) {
-        Button button = new Button(does);
+        Button button = PanelParts.button(does);
         button.setId(id + "-" + name);
         button.setTooltip(new Tooltip(tip));
         button.setMinWidth(Region.USE_PREF_SIZE);

@@ -245,7 +245,7 @@ public final class LessonPanel extends VBox {
     }
 
     private Button next() {
-        Button next = new Button(model.say(PanelText.NEXT, model.nextProperty().get()));
+        Button next = PanelParts.button(model.say(PanelText.NEXT, model.nextProperty().get()));
         next.setId("next-lesson");
         next.getStyleClass().add(Styles.PRIMARY);
         next.setMaxWidth(Double.MAX_VALUE);

@@ -51,9 +51,18 @@ public final class PanelParts {
         return label;
     }
 
+    /// A button whose text comes from a lesson, a user or Kafka. JavaFX would take its first
+    /// underscore for the sign of a mnemonic, and hide it.
+    public static Button button(String text) {
+        Button button = new Button(text);
+        button.setMnemonicParsing(false);
+        return button;
+    }
+
     /// A row with a mark before its text that works as a button.
     static Button row(Node mark, String text, Runnable action) {
-        Button row = new Button(text, mark);
+        Button row = button(text);
+        row.setGraphic(mark);
         row.getStyleClass().add(PanelStyles.LESSON);
         row.setMaxWidth(Double.MAX_VALUE);
         row.setMinWidth(0);

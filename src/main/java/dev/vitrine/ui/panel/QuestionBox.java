@@ -82,7 +82,7 @@ final class QuestionBox extends VBox {
     }
 
     private Button choice(Question asked, Choice choice) {
-        Button button = new Button(choice.text());
+        Button button = PanelParts.button(choice.text());
         button.setId("choice-" + choice.value());
         button.setWrapText(true);
         button.setMaxWidth(Double.MAX_VALUE);

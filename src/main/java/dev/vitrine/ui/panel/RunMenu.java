@@ -67,6 +67,7 @@ final class RunMenu extends MenuButton {
         if (runs.size() > 1) {
             for (Run each : runs) {
                 RadioMenuItem item = new RadioMenuItem(each.text());
+                item.setMnemonicParsing(false);
                 item.setId("time-run-" + each.number());
                 item.setSelected(each.isShown());
                 item.setOnAction(event -> look.accept(each.number()));
