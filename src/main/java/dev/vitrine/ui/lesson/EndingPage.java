@@ -156,7 +156,10 @@ final class EndingPage extends VBox {
         HBox.setHgrow(gap, Priority.ALWAYS);
         Button again = new Button(say(PanelText.START_AGAIN));
         again.setId("start-again");
-        again.setOnAction(event -> actions.goTo(1, 1));
+        again.setOnAction(event -> {
+            model.forgetVotes();
+            actions.goTo(1, 1);
+        });
         HBox row = new HBox(12, gap, again);
         row.setAlignment(Pos.CENTER_RIGHT);
         Ending ending = model.endingProperty().get();

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /// The strip below the stage: what the student reads, the question with all answers, and one
@@ -53,7 +52,7 @@ final class LessonStrip extends Strip {
                 .addListener((of, before, now) -> {
                     if (!now.matches(DIGITS)) {
                         number.setText(before);
-                    } else {
+                    } else if (asksForNumber()) {
                         model.selectedProperty()
                                 .set(now.matches("-?\\d+") ? Long.valueOf(now) : null);
                     }
@@ -126,8 +125,14 @@ final class LessonStrip extends Strip {
         return false;
     }
 
+    /// A question stays the same when its votes change, and when a lecture begins or ends.
     private boolean isShown(Question asked) {
-        return shown != null && shown.stream().anyMatch(each -> Objects.equals(each, asked));
+        return shown != null
+                && shown.stream()
+                        .anyMatch(each ->
+                                each instanceof Question was
+                                        && was.waits()
+                                        && was.text().equals(asked.text()));
     }
 
     /// What the student reads, most important last: a missing thing, the result, the student's
@@ -289,7 +294,7 @@ final class LessonStrip extends Strip {
     /// @return whether there is such an answer
     boolean select(int place) {
         Question asked = model.questionProperty().get();
-        if (asked != null && asked.waits() && asked.choices().isEmpty()) {
+        if (asksForNumber()) {
             number.requestFocus();
             return false;
         }
@@ -302,8 +307,7 @@ final class LessonStrip extends Strip {
 
     /// A digit key in a lecture: a vote for the n-th answer, or a digit of the number.
     void vote(int digit) {
-        Question asked = model.questionProperty().get();
-        if (asked != null && asked.waits() && asked.choices().isEmpty()) {
+        if (asksForNumber()) {
             number.appendText(Integer.toString(digit));
         } else {
             select(digit);
@@ -312,11 +316,17 @@ final class LessonStrip extends Strip {
 
     /// Takes back the last vote, or the last digit of the number.
     void takeBackVote() {
-        if (number.getText().isEmpty()) {
+        if (!asksForNumber()) {
             model.takeBackVote();
-        } else {
+        } else if (number.getLength() > 0) {
             number.deleteText(number.getLength() - 1, number.getLength());
         }
+    }
+
+    /// Only then the field for the number counts. It keeps its text until the next such question.
+    private boolean asksForNumber() {
+        Question asked = model.questionProperty().get();
+        return asked != null && asked.waits() && asked.choices().isEmpty();
     }
 
     @Override

@@ -25,8 +25,10 @@ import javafx.collections.ObservableList;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -239,6 +241,12 @@ public final class LessonModel {
     private final ObservableList<Chapter> chapters = FXCollections.observableArrayList();
     private final ObservableList<Check> checks = FXCollections.observableArrayList();
 
+    /// The votes in this lesson by chapter and step. They stay when the speaker goes back.
+    private final Map<List<Integer>, Votes> votesByStep = new HashMap<>();
+
+    /// The id of the lesson that [#votesByStep] belongs to.
+    private String votedLesson = "";
+
     /// Resets everything for a new lesson.
     public void begin(String lesson, String watch, List<String> chapterTitles) {
         begin(
@@ -253,6 +261,10 @@ public final class LessonModel {
 
     /// Resets everything for a new lesson. A challenge shows no chapters.
     public void begin(Lesson lesson) {
+        if (!lecture.get() || !lesson.id().equals(votedLesson)) {
+            forgetVotes();
+        }
+        votedLesson = lesson.id();
         begin(
                 lesson.title(),
                 lesson.watchFor(),
@@ -316,7 +328,20 @@ public final class LessonModel {
 
     /// Asks a question: the student, or in a lecture the class.
     public void ask(Question asked) {
-        question.set(lecture.get() ? asked.with(Votes.NONE) : asked);
+        question.set(lecture.get() ? asked.with(votesSoFar()) : asked);
+    }
+
+    private Votes votesSoFar() {
+        return votesByStep.getOrDefault(place(), Votes.NONE);
+    }
+
+    private List<Integer> place() {
+        return List.of(chapter.get(), step.get());
+    }
+
+    /// The next questions begin without votes, also those that were asked before.
+    public void forgetVotes() {
+        votesByStep.clear();
     }
 
     /// Selects an answer. In a lecture this is one more vote for it.
@@ -336,17 +361,21 @@ public final class LessonModel {
     private void changeVotes(UnaryOperator<Votes> change) {
         Question asked = question.get();
         if (asked != null && asked.waits() && asked.votes() != null) {
-            question.set(asked.with(change.apply(asked.votes())));
+            Votes changed = change.apply(asked.votes());
+            votesByStep.put(place(), changed);
+            question.set(asked.with(changed));
         }
     }
 
     /// Starts or ends a lecture. A question that waits is then asked the class, or one student.
     public void setLecture(boolean isLecture) {
         lecture.set(isLecture);
-        selected.set(null);
         Question asked = question.get();
+        if (asked == null || !asked.choices().isEmpty()) {
+            selected.set(null);
+        }
         if (asked != null && asked.waits()) {
-            question.set(asked.with(isLecture ? Votes.NONE : null));
+            question.set(asked.with(isLecture ? votesSoFar() : null));
         }
     }
 
