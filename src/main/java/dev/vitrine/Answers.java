@@ -2,10 +2,12 @@ package dev.vitrine;
 
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.json.LessonFileException;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -20,67 +22,45 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// `answers FILE...`: one table of what a class predicted.
 @Command(
         name = "answers",
         description =
                 "Print what a class predicted: for each question how many answers were right, and"
-                    + " the most common wrong answer. Students save the files in the window. Files"
-                    + " with a mistake are left out; then the exit code is 1.")
+                    + " the most common wrong answer. Students save the files in the window. A file"
+                    + " has the student's first answer to each question. Files with a mistake are"
+                    + " left out; then the exit code is 1.")
 final class Answers implements Callable<Integer> {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     @Parameters(arity = "1..*", paramLabel = "FILE", description = "The files of the students.")
     private List<Path> files = List.of();
 
+    @Option(
+            names = "--lesson",
+            paramLabel = "FILE",
+            description =
+                    "A lesson of your own, with its translations in the folders beside it. Files of"
+                            + " older versions need it to count an answer as the same in all"
+                            + " languages. May be repeated.")
+    private List<Path> lessons = new ArrayList<>();
+
     @Spec private CommandSpec spec;
-
-    /// The answers of a class to one question.
-    private static final class Asked {
-        private final String text;
-        private final Map<String, Integer> wrong = new TreeMap<>();
-        private int right;
-        private int all;
-
-        private Asked(String text) {
-            this.text = text;
-        }
-
-        private void add(AnswerSheet.Entry answer) {
-            all++;
-            if (answer.isRight()) {
-                right++;
-            } else {
-                wrong.merge(answer.answer(), 1, Integer::sum);
-            }
-        }
-
-        private String line(String step) {
-            String often =
-                    wrong.entrySet().stream()
-                            .max(Comparator.comparingInt(Map.Entry::getValue))
-                            .map(most ->
-                                    "%n%16s most common wrong answer: %s (%d)"
-                                            .formatted(
-                                                    "", printable(most.getKey()), most.getValue()))
-                            .orElse("");
-            return "  %-5s %3d of %-3d %s%s".formatted(step, right, all, printable(text), often);
-        }
-    }
 
     @Override
     public Integer call() {
-        for (Path file : files) {
+        for (Path file : Stream.concat(files.stream(), lessons.stream()).toList()) {
             if (!Files.isRegularFile(file)) {
                 throw new CommandException("there is no file " + file);
             }
         }
-        SchoolClass students = new SchoolClass();
+        List<AnswerSheet> sheets = new ArrayList<>();
         List<String> mistakes = new ArrayList<>();
         for (Path file : files) {
             try {
-                students.add(AnswerSheet.read(file));
+                sheets.add(AnswerSheet.read(file));
             } catch (LessonFileException e) {
                 mistakes.add(printable(String.valueOf(e.getMessage())));
             }
@@ -90,36 +70,103 @@ final class Answers implements Callable<Integer> {
             mistakes.forEach(err::println);
             return Main.REJECTED;
         }
-        print(students);
+        try {
+            print(students(sheets));
+        } catch (LessonFileException e) {
+            err.println(printable(String.valueOf(e.getMessage())));
+            return Main.REJECTED;
+        }
         mistakes.forEach(mistake -> err.println("Left out: " + mistake));
         return mistakes.isEmpty() ? 0 : Main.FAILED;
+    }
+
+    /// @throws LessonFileException if a lesson has a mistake
+    private SchoolClass students(List<AnswerSheet> sheets) {
+        List<AnswerSheet.Entry> all =
+                sheets.stream().flatMap(sheet -> sheet.answers().stream()).toList();
+        ChoiceNumbers numbers = new ChoiceNumbers();
+        all.forEach(numbers::add);
+        lessons.forEach(numbers::add);
+        LessonLibrary shipped = LessonLibrary.shipped(LessonLibrary.ENGLISH);
+        all.stream()
+                .filter(answer -> !answer.hasChoice())
+                .map(AnswerSheet.Entry::lesson)
+                .distinct()
+                .flatMap(id -> shipped.find(id).stream())
+                .forEach(lesson -> addIfValid(numbers, lesson));
+        SchoolClass students = new SchoolClass();
+        for (AnswerSheet sheet : sheets) {
+            students.add(
+                    new AnswerSheet(
+                            sheet.name(),
+                            sheet.answers().stream().map(numbers::complete).toList()));
+        }
+        return students;
+    }
+
+    private static void addIfValid(ChoiceNumbers numbers, Path shipped) {
+        try {
+            numbers.add(shipped);
+        } catch (LessonFileException e) {
+            // Nobody asked for this lesson. Its answers count by their texts.
+        }
+    }
+
+    private static String line(String step, QuestionTally asked) {
+        String line =
+                "  %-5s %3d of %-3d %s"
+                        .formatted(
+                                printable(step),
+                                asked.right(),
+                                asked.all(),
+                                printable(asked.question()));
+        List<String> wrong =
+                asked.wrong().stream()
+                        .map(each -> "%s (%d)".formatted(printable(each.answer()), each.students()))
+                        .toList();
+        if (wrong.isEmpty()) {
+            return line;
+        }
+        String often =
+                asked.mayCountApart()
+                        ? "wrong answers in several languages: " + String.join("; ", wrong)
+                        : "most common wrong answer: " + wrong.getFirst();
+        return "%s%n%16s %s".formatted(line, "", often);
     }
 
     private void print(SchoolClass students) {
         PrintWriter out = spec.commandLine().getOut();
         out.println("Answers of " + Quantity.of(students.sheets().size(), "student"));
-        byLesson(students.sheets())
-                .forEach((lesson, questions) -> {
-                    out.println();
-                    out.println(printable(lesson));
-                    questions.forEach((step, asked) -> out.println(asked.line(printable(step))));
-                });
-        if (!students.remarks().isEmpty()) {
+        Map<String, Map<String, QuestionTally>> tallies = byLesson(students.sheets());
+        tallies.forEach((lesson, questions) -> {
             out.println();
-            students.remarks().forEach(remark -> out.println(printable(remark)));
+            out.println(printable(lesson));
+            questions.forEach((step, asked) -> out.println(line(step, asked)));
+        });
+        List<String> remarks = new ArrayList<>(students.remarks());
+        if (tallies.values().stream()
+                .flatMap(questions -> questions.values().stream())
+                .anyMatch(QuestionTally::mayCountApart)) {
+            remarks.add(
+                    "Files of an older version have only the text of an answer. To count it as the"
+                            + " same in all languages, add --lesson with the lesson's file.");
+        }
+        if (!remarks.isEmpty()) {
+            out.println();
+            remarks.forEach(remark -> out.println(printable(remark)));
         }
         out.flush();
     }
 
     /// The questions of each lesson, by the number of their step.
-    private static Map<String, Map<String, Asked>> byLesson(List<AnswerSheet> sheets) {
-        Map<String, Map<String, Asked>> lessons = new LinkedHashMap<>();
+    private static Map<String, Map<String, QuestionTally>> byLesson(List<AnswerSheet> sheets) {
+        Map<String, Map<String, QuestionTally>> lessons = new LinkedHashMap<>();
         for (AnswerSheet sheet : sheets) {
             for (AnswerSheet.Entry each : sheet.answers()) {
                 lessons.computeIfAbsent(
                                 each.lesson(),
                                 _ -> new TreeMap<>(Comparator.comparing(Answers::inOrder)))
-                        .computeIfAbsent(each.step(), _ -> new Asked(each.question()))
+                        .computeIfAbsent(each.step(), _ -> new QuestionTally(each.question()))
                         .add(each);
             }
         }

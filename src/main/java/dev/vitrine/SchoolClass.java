@@ -63,8 +63,14 @@ final class SchoolClass {
         return byStep(one).entrySet().stream()
                 .allMatch(each -> {
                     Entry there = answers.get(each.getKey());
-                    return there == null || there.answer().equals(each.getValue().answer());
+                    return there == null || isSame(there, each.getValue());
                 });
+    }
+
+    private static boolean isSame(Entry one, Entry other) {
+        return one.hasChoice() && other.hasChoice()
+                ? one.choice() == other.choice()
+                : one.answer().equals(other.answer());
     }
 
     private static AnswerSheet joined(AnswerSheet one, AnswerSheet other) {

@@ -2,8 +2,11 @@ package dev.vitrine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
+import dev.vitrine.lesson.file.LessonLibrary;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The command `answers`.
@@ -145,5 +149,101 @@ final class AnswersTest {
         AnswerSheet sheet = new AnswerSheet("Zoë \"Z\"", List.of(answer("2.1", "Bröker 2", true)));
         assertThat(AnswerSheet.read("zoe.json", sheet.write())).isEqualTo(sheet);
         assertThat(AnswerSheet.read("zoe.json", "\uFEFF" + sheet.write())).isEqualTo(sheet);
+    }
+
+    /// A file as released versions wrote it: with the text of the answer only.
+    private String oldSheet(String name, String lesson, String question, String answer)
+            throws IOException {
+        String text =
+                """
+                {"name": "%s", "answers": [{"lesson": "%s", "step": "1.1", "question": "%s",
+                 "answer": "%s", "right": false}]}
+                """
+                        .formatted(name, lesson, question, answer);
+        return Files.writeString(folder.resolve(name + ".json"), text).toString();
+    }
+
+    /// Four students chose "None of them.", two of them in German.
+    private List<String> oldSheetsInTwoLanguages() throws IOException {
+        List<String> files = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            files.add(oldSheet("other " + i, "own", "Which one?", "The first."));
+        }
+        for (int i = 0; i < 2; i++) {
+            files.add(oldSheet("en " + i, "own", "Which one?", "None of them."));
+            files.add(oldSheet("de " + i, "own", "Welches?", "Keines davon."));
+        }
+        return files;
+    }
+
+    @Test
+    void oldFilesInTwoLanguagesNameNoMostCommonAnswerWithoutTheirLesson() throws IOException {
+        assertThat(answers(oldSheetsInTwoLanguages().toArray(String[]::new))).isZero();
+
+        assertThat(out.toString())
+                .doesNotContain("most common wrong answer:")
+                .contains("The first. (3)", "None of them. (2)", "Keines davon. (2)", "--lesson");
+    }
+
+    @Test
+    void oldFilesInTwoLanguagesAreMatchedByTheTranslationOfTheirLesson() throws IOException {
+        Path lesson =
+                Files.writeString(
+                        folder.resolve("own.json"),
+                        """
+                        { "title": "Own", "summary": "A question.", "watchFor": "Nothing.",
+                          "topology": { "brokers": 1 },
+                          "chapters": [{ "title": "One", "steps": [{
+                            "ask": { "question": "Which one?", "choices": [
+                              { "answer": "All.", "rightIf": "up(1)" },
+                              { "answer": "The first.", "rightIf": "not up(1)" },
+                              { "answer": "None of them.", "rightIf": "not up(1)" } ] },
+                            "expect": [{ "fact": "It runs.", "now": "up(1)" }] }] }] }
+                        """);
+        Files.writeString(
+                Files.createDirectory(folder.resolve("de")).resolve("own.json"),
+                "{ \"Which one?\": \"Welches?\", \"None of them.\": \"Keines davon.\" }");
+        List<String> words = oldSheetsInTwoLanguages();
+        words.addAll(List.of("--lesson", lesson.toString()));
+
+        assertThat(answers(words.toArray(String[]::new))).as(err.toString()).isZero();
+
+        assertThat(out.toString()).contains("most common wrong answer: None of them. (4)");
+    }
+
+    @Test
+    void oldFilesOfAShippedLessonAreMatchedInAllLanguages() throws IOException {
+        List<String> files = new ArrayList<>();
+        for (String language : List.of("en", "de")) {
+            LessonLibrary library = LessonLibrary.shipped(language);
+            Lesson test = library.read(library.find("test-first-steps").orElseThrow());
+            List<Lesson.Step> steps = test.chapters().getFirst().steps();
+            int step = 0;
+            while (!(steps.get(step).question() instanceof Question.OfChoice asked)) {
+                step++;
+            }
+            String text = asked.choices().getFirst().text();
+            files.add(
+                    sheet(
+                            language,
+                            new Entry(test.id(), "1." + (step + 1), asked.text(), text, false)));
+        }
+
+        assertThat(answers(files.toArray(String[]::new))).isZero();
+
+        assertThat(out.toString()).containsPattern("most common wrong answer: .* \\(2\\)");
+    }
+
+    @Test
+    void choiceCountsAsTheSameInAllLanguagesAlsoBesideAnOldFile() throws IOException {
+        String ann = sheet("Ann", new Entry("own", "1.1", "Which one?", "None of them.", 3, false));
+        String ben = sheet("Ben", new Entry("own", "1.1", "Welches?", "Keines davon.", 3, false));
+        String cem = oldSheet("Cem", "own", "Welches?", "Keines davon.");
+        String eve = sheet("Eve", new Entry("own", "1.1", "Which one?", "All.", 1, false));
+        String fay = oldSheet("Fay", "own", "Which one?", "All.");
+
+        assertThat(answers(ann, ben, cem, eve, fay)).isZero();
+
+        assertThat(out.toString()).contains("most common wrong answer: None of them. (3)");
     }
 }

@@ -515,8 +515,17 @@ final class LessonPlay implements Audience {
                                     step,
                                     result.question().text(),
                                     given(result),
+                                    choice(result.question(), result.given().getAsLong()),
                                     isRight(result)));
         }
+    }
+
+    private static int choice(Question question, long given) {
+        return switch (question) {
+            case Question.OfChoice _ -> (int) given + 1;
+            case Question.OfBroker _ -> (int) given;
+            case Question.OfNumber _ -> AnswerSheet.Entry.NO_CHOICE;
+        };
     }
 
     private Missed missed(AnswerResult result, String lesson) {

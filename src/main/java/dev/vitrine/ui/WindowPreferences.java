@@ -55,6 +55,10 @@ final class WindowPreferences {
     private static final Pattern PROGRESS = Pattern.compile("(\\d{1,3})/(\\d{1,3})( done)?");
 
     private static final Pattern ANSWER = Pattern.compile("answer\\.(.+)\\.(\\d+\\.\\d+)");
+
+    /// The number of a chosen answer has a key of its own, so that older versions read the answer.
+    private static final String CHOICE = "choice.";
+
     private static final String RIGHT = "right";
 
     /// Right or wrong, the question, and the answer.
@@ -257,6 +261,12 @@ final class WindowPreferences {
                                 place.group(2),
                                 parts[1],
                                 parts[2],
+                                (int)
+                                        number(
+                                                CHOICE + key,
+                                                1,
+                                                Integer.MAX_VALUE,
+                                                AnswerSheet.Entry.NO_CHOICE),
                                 parts[0].equals(RIGHT)));
             }
         }
@@ -272,7 +282,29 @@ final class WindowPreferences {
                         answer.isRight() ? RIGHT : "wrong",
                         answer.question().replace('\t', ' '),
                         answer.answer());
-        change(key, all -> all.putIfAbsent(key, value));
+        change(
+                key,
+                all -> {
+                    if (all.putIfAbsent(key, value) != null) {
+                        return;
+                    }
+                    if (answer.hasChoice()) {
+                        all.setProperty(CHOICE + key, Integer.toString(answer.choice()));
+                    } else {
+                        all.remove(CHOICE + key);
+                    }
+                });
+    }
+
+    /// Deletes all answers, for another student.
+    void forgetAnswers() {
+        change(
+                "answers",
+                all ->
+                        all.stringPropertyNames().stream()
+                                .filter(key ->
+                                        ANSWER.matcher(key).matches() || key.startsWith(CHOICE))
+                                .forEach(all::remove));
     }
 
     /// The user's own lessons, last opened first.

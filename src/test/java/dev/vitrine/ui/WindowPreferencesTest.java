@@ -272,4 +272,20 @@ final class WindowPreferencesTest {
         preferences.save();
         assertThat(WindowPreferences.in(file).progress("epochs").chapter()).isEqualTo(1);
     }
+
+    @Test
+    void nextStudentKeepsNoAnswerOfTheOneBefore() {
+        Path file = folder.resolve("window.properties");
+        WindowPreferences preferences = WindowPreferences.in(file);
+        preferences.answer(new AnswerSheet.Entry("same-key", "1.1", "Which?", "All.", 1, false));
+        preferences.answer(new AnswerSheet.Entry("same-key", "1.2", "How many?", "3", false));
+        preferences.save();
+        var next = new AnswerSheet.Entry("same-key", "1.1", "Which?", "None.", 2, true);
+
+        preferences.forgetAnswers();
+        preferences.answer(next);
+        preferences.save();
+
+        assertThat(WindowPreferences.in(file).answers()).containsExactly(next);
+    }
 }

@@ -36,6 +36,11 @@ public record AnswerSheet(String name, List<Entry> answers) {
                             "step", new Kind.Text(), "The chapter and the step: 2.1."),
                     ObjectSchema.required("question", new Kind.Text(), "The question."),
                     ObjectSchema.required("answer", new Kind.Text(), "What the student said."),
+                    ObjectSchema.field(
+                            "choice",
+                            new Kind.Whole(1, Integer.MAX_VALUE),
+                            "The number of the chosen answer or broker, the same in all"
+                                    + " languages."),
                     ObjectSchema.required("right", new Kind.Truth(), "Whether that was right."));
 
     private static final ObjectSchema SHEET =
@@ -60,8 +65,26 @@ public record AnswerSheet(String name, List<Entry> answers) {
     /// @param lesson the id of the lesson
     /// @param step the number of its chapter and step: `2.1`
     /// @param answer what the student said
+    /// @param choice the number of the chosen answer from 1, or the id of the chosen broker;
+    ///   [#NO_CHOICE] for a typed number, and in the files of older versions
     public record Entry(
-            String lesson, String step, String question, String answer, boolean isRight) {}
+            String lesson,
+            String step,
+            String question,
+            String answer,
+            int choice,
+            boolean isRight) {
+        public static final int NO_CHOICE = 0;
+
+        /// An answer of which only the text is known.
+        public Entry(String lesson, String step, String question, String answer, boolean isRight) {
+            this(lesson, step, question, answer, NO_CHOICE, isRight);
+        }
+
+        public boolean hasChoice() {
+            return choice != NO_CHOICE;
+        }
+    }
 
     /// The name of a student's file: `answers-Zoe-Z.json`. A teacher collects the files in one
     /// folder.
@@ -93,6 +116,7 @@ public record AnswerSheet(String name, List<Entry> answers) {
                             answer.text("step"),
                             answer.text("question"),
                             answer.text("answer"),
+                            answer.integer("choice", Entry.NO_CHOICE),
                             answer.truth("right", false)));
         }
         return new AnswerSheet(sheet.text("name", ""), answers);
@@ -105,12 +129,16 @@ public record AnswerSheet(String name, List<Entry> answers) {
         }
         var all = json.putArray("answers");
         for (Entry each : answers) {
-            all.addObject()
-                    .put("lesson", each.lesson)
-                    .put("step", each.step)
-                    .put("question", each.question)
-                    .put("answer", each.answer)
-                    .put("right", each.isRight);
+            ObjectNode answer =
+                    all.addObject()
+                            .put("lesson", each.lesson)
+                            .put("step", each.step)
+                            .put("question", each.question)
+                            .put("answer", each.answer);
+            if (each.hasChoice()) {
+                answer.put("choice", each.choice);
+            }
+            answer.put("right", each.isRight);
         }
         try {
             return MAPPER.writeValueAsString(json) + "\n";
