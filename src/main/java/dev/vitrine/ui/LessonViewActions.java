@@ -1,10 +1,12 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.Catalogue.Entry;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// Runs what the lesson view requests.
@@ -43,6 +45,16 @@ record LessonViewActions(VitrineWindow window) implements LessonView.Actions {
     @Override
     public void saveAnswers(String name) {
         window.saveAnswers(name);
+    }
+
+    @Override
+    public List<AnswerSheet.Entry> firstAnswers() {
+        return window.lessons().firstAnswers();
+    }
+
+    @Override
+    public void forgetAnswers(boolean keepsRun) {
+        window.lessons().forgetAnswers(keepsRun);
     }
 
     @Override

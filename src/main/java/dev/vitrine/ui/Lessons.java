@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -66,6 +67,9 @@ final class Lessons implements LessonPanel.Actions {
 
     private StepPosition begun = StepPosition.FIRST;
 
+    /// The student's answers since the lesson last started. The last page counts these.
+    private final List<AnswerSheet.Entry> answersOfRun = new ArrayList<>();
+
     /// Counts how often the list was read, to ignore results that arrive late.
     private int readings;
 
@@ -94,6 +98,7 @@ final class Lessons implements LessonPanel.Actions {
                 .subscribe(answer -> {
                     if (answer != null) {
                         preferences.answer(answer);
+                        answersOfRun.add(answer);
                     }
                 });
     }
@@ -301,6 +306,23 @@ final class Lessons implements LessonPanel.Actions {
         return all == null || playing == null ? Optional.empty() : all.after(playing);
     }
 
+    // ---- answers -------------------------------------------------------------------------------
+
+    /// The first answer to each question of all lessons.
+    List<AnswerSheet.Entry> firstAnswers() {
+        return preferences.answers();
+    }
+
+    /// Deletes the stored answers, because another student uses the computer.
+    ///
+    /// @param keepsRun whether the answers since the lesson last started are the new student's
+    void forgetAnswers(boolean keepsRun) {
+        preferences.forgetAnswers();
+        if (keepsRun) {
+            answersOfRun.forEach(preferences::answer);
+        }
+    }
+
     // ---- playing -------------------------------------------------------------------------------
 
     /// Adds the user's own file to the list, also if it is invalid.
@@ -335,6 +357,9 @@ final class Lessons implements LessonPanel.Actions {
     private void play(Path id, Lesson lesson, int chapter, int step) {
         model.phrasesProperty().set(text);
         playing = id;
+        answersOfRun.clear();
+        // The same answer as before is a new answer, too.
+        model.answerProperty().set(null);
         showWelcome(false);
         started.run();
         played = lesson;

@@ -101,6 +101,15 @@ public enum PanelText {
     START_AGAIN("Start again"),
     YOUR_NAME("Your name"),
     SAVE_ANSWERS("Save my answers…"),
+    FIRST_ANSWERS(
+            "The file has your first answer to each question. Right in this lesson: %d of %d. In"
+                    + " all lessons: %d of %d."),
+    OTHER_STUDENT("Another student…"),
+    DELETES_ANSWERS(
+            "Delete the answers that this computer has stored for all lessons? Saved files stay."),
+    DELETE_ALL_ANSWERS("Delete all and start again"),
+    KEEP_THIS_RUN("Keep only the answers of this run"),
+    DELETE_NOTHING("Delete nothing"),
     START_LESSON("Start “%s”"),
     GO_ON_WITH("Go on with “%s”"),
     WELCOME_BACK("Welcome back."),

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.lesson;
 
-import javafx.scene.AccessibleRole;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -13,11 +12,10 @@ import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
+import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -78,6 +76,9 @@ final class EndingPage extends VBox {
         scroll.setMinHeight(60);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         getChildren().setAll(scroll, buttons());
+        if (ending != null && ending.asked() > 0 && !model.lectureProperty().get()) {
+            getChildren().add(1, new AnswerSaving(model, actions));
+        }
     }
 
     private void fill(VBox column, Ending ending) {
@@ -139,18 +140,6 @@ final class EndingPage extends VBox {
         return words.matches("(?s).*[.!?]") ? words : words + ".";
     }
 
-    private List<Node> saving() {
-        TextField name = new TextField();
-        name.setId("student-name");
-        name.setPromptText(say(PanelText.YOUR_NAME));
-        name.setAccessibleText(say(PanelText.YOUR_NAME));
-        Button save = new Button(say(PanelText.SAVE_ANSWERS));
-        save.setId("save-answers");
-        save.setOnAction(event -> actions.saveAnswers(name.getText().strip()));
-        name.setOnAction(event -> save.fire());
-        return List.of(name, save);
-    }
-
     private HBox buttons() {
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
@@ -162,10 +151,6 @@ final class EndingPage extends VBox {
         });
         HBox row = new HBox(12, gap, again);
         row.setAlignment(Pos.CENTER_RIGHT);
-        Ending ending = model.endingProperty().get();
-        if (ending != null && ending.asked() > 0 && !model.lectureProperty().get()) {
-            row.getChildren().addAll(0, saving());
-        }
         String next = model.nextProperty().get();
         if (!next.isEmpty()) {
             Button start = PanelParts.button(say(PanelText.NEXT, next));

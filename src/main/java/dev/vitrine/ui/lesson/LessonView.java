@@ -1,5 +1,6 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -76,6 +77,14 @@ public final class LessonView extends BorderPane {
         ///
         /// @param name what the student typed; may be empty
         void saveAnswers(String name);
+
+        /// What [#saveAnswers] saves: the first answer to each question.
+        List<AnswerSheet.Entry> firstAnswers();
+
+        /// Deletes these answers, for another student.
+        ///
+        /// @param keepsRun whether the answers since the lesson last started stay
+        void forgetAnswers(boolean keepsRun);
 
         /// The lesson with this id, if the list has it.
         Optional<Entry> find(String id);

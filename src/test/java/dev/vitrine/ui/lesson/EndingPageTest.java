@@ -57,6 +57,7 @@ final class EndingPageTest {
                         (_, method, values) ->
                                 switch (method.getName()) {
                                     case "find" -> catalogue().find((String) values[0]);
+                                    case "firstAnswers" -> List.of();
                                     case "start" -> {
                                         started.add((Path) values[0]);
                                         yield null;
