@@ -198,6 +198,7 @@ final class LessonLayout {
     LessonPacing begin(Session session) {
         frozen.set(false);
         welcome = new WelcomeAnswer();
+        view.selectInPicture(null);
         LessonPacing begun = new LessonPacing(session.cluster().clock(), flow());
         begun.setShown(isShown());
         pacing = begun;
@@ -222,6 +223,7 @@ final class LessonLayout {
         List<Subject> things = new ArrayList<>(aim.highlighted());
         if (aim.selected() != null) {
             things.add(aim.selected());
+            view.selectInPicture(aim.selected());
             // A group that the lesson asks about is shown in full, also in the next steps.
             stage.selectionProperty()
                     .set(aim.selected() instanceof Subject.OfGroup ? aim.selected() : null);

@@ -492,21 +492,26 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                     field(
                             "select",
                             new Text(),
-                            "Selects a partition, topic, client, group or broker, so that the"
-                                    + " inspector shows it. A broker can be an expression."),
+                            "Selects a partition, topic, client, group or broker. The lesson view"
+                                    + " dims what is neither selected nor highlighted; a single"
+                                    + " client or group keeps its topics bright. The tab and the"
+                                    + " inspector show it. A broker can be an expression."),
                     field(
                             "highlight",
                             new Items(new Text(), 1, ITEMS_MAX),
-                            "Highlights partitions, topics, clients, groups or brokers."),
+                            "More partitions, topics, clients, groups or brokers that stay"
+                                    + " bright."),
                     field(
                             "zoom",
                             new OneOf(List.of("matrix", "rows", "logs", "records")),
-                            "How much detail the picture of the cluster shows."),
+                            "How much detail the picture of the cluster shows in Explore freely."
+                                    + " The lesson view shows as much as fits."),
                     field(
                             "tab",
                             new OneOf(
                                     List.of(
                                             "timeline",
+                                            "logs",
                                             "microscope",
                                             "groups",
                                             "transactions",
@@ -516,7 +521,8 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                                             "charts",
                                             "checks",
                                             "why")),
-                            "The tab to open below the picture."));
+                            "The tab to open below the picture. microscope is the same as logs."
+                                    + " checks and why open only in Explore freely."));
 
     public static final ObjectSchema STEP =
             object(

@@ -35,7 +35,12 @@ final class ViewDirectiveReader {
                 fields.has("select") ? target(fields.string("select"), symbols) : null,
                 List.copyOf(highlighted),
                 fields.oneOf("zoom", ""),
-                fields.oneOf("tab", ""));
+                tab(fields.oneOf("tab", "")));
+    }
+
+    /// The tab that the window calls Logs has the id `microscope`.
+    private static String tab(String name) {
+        return name.equals("logs") ? "microscope" : name;
     }
 
     private Target target(Json.Str from, SymbolTable symbols) {

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.lesson.ChangeableSetting;
@@ -265,6 +266,11 @@ public final class LessonView extends BorderPane {
             source.onChange(picture::redraw);
         }
         arrangePictures();
+    }
+
+    /// What the other picture shows, as soon as the cluster has it; null for its own choice.
+    public void selectInPicture(@Nullable Subject thing) {
+        picture.selectionProperty().set(thing);
     }
 
     /// On a low window there is room for only one picture. The student's controls are on the stage.

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
@@ -9,6 +11,7 @@ import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Dims everything on a lesson's stage that the step does not point at.
 ///
@@ -21,6 +24,22 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
     private static final double REACH = 6;
 
     private static final double RADIUS = 8;
+
+    /// A step that points only at one client or group is also about the topics that it uses.
+    static List<Subject> withTopics(List<Subject> pointedOut, Snapshot snapshot) {
+        if (pointedOut.size() != 1) {
+            return pointedOut;
+        }
+        Stream<Subject> topics =
+                snapshot.clients().stream()
+                        .filter(client ->
+                                pointedOut.contains(new Subject.OfClient(client.name()))
+                                        || pointedOut.contains(new Subject.OfGroup(client.group())))
+                        .flatMap(client -> client.topics().stream())
+                        .distinct()
+                        .map(Subject.OfTopic::new);
+        return Stream.concat(pointedOut.stream(), topics).toList();
+    }
 
     /// @param pointedOut the elements of [Rings]
     /// @param facts all elements of the cards

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Subject;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
@@ -114,7 +115,7 @@ record StageDrawing(
         }
         Drawing onTop = standing.drawing(input.width(), geometry.height());
         DrawingBuilder pointing = new DrawingBuilder(measure);
-        Rings.draw(pointing, above.facts(), input.pointedOut());
+        Rings.draw(pointing, above.facts(), pointedOut(input));
         Drawing rings = pointing.drawing(input.width(), geometry.height());
         DrawingBuilder pulsing = new DrawingBuilder(measure);
         Pulsing.draw(pulsing, above.facts(), input);
@@ -149,6 +150,12 @@ record StageDrawing(
                                 onTop.facts()));
         return new StageDrawing(
                 whole, below, above, dots, recordDots, heldFrames, replicaShapes, names, geometry);
+    }
+
+    private List<Subject> pointedOut(DrawingInput input) {
+        return recordDots.content().options().isLesson()
+                ? Dimming.withTopics(input.pointedOut(), input.snapshot())
+                : input.pointedOut();
     }
 
     /// The requests in flight, and a note on those that are not drawn.
