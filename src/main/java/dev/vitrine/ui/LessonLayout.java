@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
@@ -9,6 +11,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.LessonModel;
@@ -60,7 +63,11 @@ final class LessonLayout {
     private final LatestCause cause = new LatestCause();
     private final BooleanProperty frozen = new SimpleBooleanProperty(this, "frozen");
     private WelcomeAnswer welcome = new WelcomeAnswer();
+    private final FontMeasure measure = new FontMeasure();
     private @Nullable LessonPacing pacing;
+
+    /// The faults that held frames when the time last stood still.
+    private Links holds = Links.CLEAR;
 
     /// How long the picture has stood still so far, and since which frame it does now.
     private long stoodMs;
@@ -214,7 +221,8 @@ final class LessonLayout {
                         true,
                         known == null ? EnumSet.allOf(Term.class) : known,
                         turn == null ? List.of() : turn.due(),
-                        model.phrasesProperty().get()));
+                        model.phrasesProperty().get(),
+                        holds));
         stage.redraw();
     }
 
@@ -248,6 +256,8 @@ final class LessonLayout {
         nowMs = atMs;
         answerWelcome(next);
         if (isShown()) {
+            view.setRoom((width, height) -> layout.showsRecords(next, width, height, measure));
+            showHolds(next);
             stage.show(next, atMs);
             view.show(next, atMs);
             cause.take(next, model.phrasesProperty().get(), model.termsProperty().get(), frameMs);
@@ -266,6 +276,21 @@ final class LessonLayout {
                     model.narrationProperty().set(answer.brokers());
                     model.explanationProperty().set(answer.orders());
                 });
+    }
+
+    private void showHolds(Snapshot next) {
+        if (next.traffic().paused()) {
+            Links now = Links.CLEAR;
+            for (Fault fault : current.faults()) {
+                if (fault instanceof Fault.Hold hold) {
+                    now = now.with(hold);
+                }
+            }
+            if (!now.equals(holds)) {
+                holds = now;
+                showOptions();
+            }
+        }
     }
 
     /// The number of the change that the stage explains.

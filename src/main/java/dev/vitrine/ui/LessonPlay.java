@@ -65,6 +65,13 @@ final class LessonPlay implements Audience {
     /// Whether the cluster continues while this step waits. Only used on the player's thread.
     private boolean runsOn;
 
+    /// Whether this step's explanation has values of the cluster, and time stops after the step.
+    /// Only used on the player's thread.
+    private boolean explainsWithValues;
+
+    /// Such an explanation, until time stops; otherwise empty. Only used on the player's thread.
+    private String explanationToCome = "";
+
     /// The lesson that teaches the answer to this step's question. Only used on the player's
     /// thread.
     private String repeat = "";
@@ -265,6 +272,10 @@ final class LessonPlay implements Audience {
         repeat = step.guidance().repeat();
         introduced.addAll(step.guidance().introduces());
         int place = Integer.parseInt(number.substring(number.indexOf('.') + 1));
+        int chapter = Integer.parseInt(number.substring(0, number.indexOf('.')));
+        Step written = lesson.chapters().get(chapter - 1).steps().get(place - 1);
+        explainsWithValues = !runsOn && written.explanation().contains("{");
+        explanationToCome = "";
         pacing.followNextRecord();
         show(() -> {
             lessonModel.enterStep("", shown);
@@ -444,6 +455,15 @@ final class LessonPlay implements Audience {
 
     @Override
     public void onExplanation(String text) {
+        if (explainsWithValues) {
+            explanationToCome = text;
+        } else {
+            explain(text);
+        }
+    }
+
+    /// Shows an explanation as soon as the picture has caught up.
+    void explain(String text) {
         awaitPicture();
         show(() -> lessonModel.explanationProperty().set(text));
     }
@@ -458,7 +478,13 @@ final class LessonPlay implements Audience {
 
     @Override
     public void awaitContinue() throws InterruptedException {
-        pacing.awaitPicture();
+        if (explanationToCome.isEmpty()) {
+            pacing.awaitPicture();
+        } else {
+            // Otherwise the cluster would go on, and the picture would show other values.
+            pacing.beginWait(runsOn);
+            explain(explanationToCome);
+        }
         awaitButton(Prompt.CONTINUE);
     }
 

@@ -210,7 +210,7 @@ public final class LessonScreenshots extends ForwardingAudience implements AutoC
     @Override
     public void onExplanation(String words) {
         super.onExplanation(words);
-        play.onExplanation(words);
+        play.explain(words);
     }
 
     @Override

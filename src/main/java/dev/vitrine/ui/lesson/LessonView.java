@@ -1,10 +1,9 @@
 package dev.vitrine.ui.lesson;
 
-import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.lesson.file.AnswerSheet;
-import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -12,6 +11,7 @@ import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.panel.LessonList;
+import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.ui.theme.Theme;
@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -53,6 +54,10 @@ public final class LessonView extends BorderPane {
     private static final double CAUSE_GAP = 3;
 
     private static final double STRIP_SHARE = 0.24;
+
+    /// The stage of a lecture has larger letters, and needs more height for the same picture.
+    private static final double STRIP_SHARE_IN_LECTURE = 0.2;
+
     private static final double ENDING_SHARE = 0.5;
     private static final double CHALLENGE_SHARE = 0.33;
     private static final double LIST_WIDTH = 330;
@@ -60,6 +65,11 @@ public final class LessonView extends BorderPane {
     /// Height of the smallest letters of a drawing.
     private static final double SMALLEST_DRAWN =
             Stream.of(TextStyle.values()).mapToDouble(TextStyle::size).min().orElse(1);
+
+    /// The room that the stage needs to show its records.
+    public interface Room {
+        boolean isEnough(double width, double height);
+    }
 
     /// What the student can do beside the stage.
     public interface Actions {
@@ -201,7 +211,13 @@ public final class LessonView extends BorderPane {
         model.challenge().lessonProperty().subscribe(lesson -> arrange());
         model.turnProperty().subscribe(turn -> arrangePictures());
         // The stage keeps its place while texts come and go, and its room at the end.
-        strip.minHeightProperty().bind(heightProperty().multiply(STRIP_SHARE));
+        strip.minHeightProperty()
+                .bind(
+                        heightProperty()
+                                .multiply(
+                                        Bindings.when(model.lectureProperty())
+                                                .then(STRIP_SHARE_IN_LECTURE)
+                                                .otherwise(STRIP_SHARE)));
         challenge.minHeightProperty().bind(heightProperty().multiply(CHALLENGE_SHARE));
         challenge.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
         ending.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
@@ -227,12 +243,18 @@ public final class LessonView extends BorderPane {
         boolean isChallenge = model.challenge().challenge() != null && phase != Phase.FAILED;
         Node before = getBottom();
         Node next = isChallenge ? challenge : isOver ? ending : strip;
-        boolean hadFocus = before != null && before.isFocusWithin();
+        boolean hadFocus = before != null && hasFocus(before);
         setBottom(next);
         if (hadFocus && next != before) {
             // Otherwise some other button would get it, and Space would press that.
             focusText();
         }
+    }
+
+    /// Unlike [Node#isFocusWithin], also while the user is in another window.
+    private boolean hasFocus(Node part) {
+        Node owner = getScene() == null ? null : getScene().getFocusOwner();
+        return Stream.iterate(owner, Objects::nonNull, Node::getParent).anyMatch(part::equals);
     }
 
     /// Shows the list of lessons beside the stage, or hides it.
@@ -281,7 +303,7 @@ public final class LessonView extends BorderPane {
         List<Node> wanted =
                 hasPicture && !isAlone && !isLow ? List.of(stage, scaledPicture) : List.of(one);
         if (!pictures.getChildren().equals(wanted)) {
-            boolean hadFocus = pictures.isFocusWithin();
+            boolean hadFocus = hasFocus(pictures);
             pictures.getChildren().setAll(wanted);
             if (hadFocus) {
                 // Otherwise some button would get it, and Space would press that.
@@ -290,6 +312,11 @@ public final class LessonView extends BorderPane {
         }
         stage.setPrefHeight(pictures.getHeight() * (hasPicture ? STAGE_SHARE : 1));
         scaledPicture.setPrefHeight(pictures.getHeight() * (1 - STAGE_SHARE));
+    }
+
+    /// In a lecture the stage gets smaller letters if it lacks this room otherwise.
+    public void setRoom(Room needed) {
+        stage.setRoom(needed);
     }
 
     /// Shows a snapshot in the other picture.

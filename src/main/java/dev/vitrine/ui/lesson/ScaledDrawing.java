@@ -13,7 +13,11 @@ final class ScaledDrawing extends Region {
     private static final double HEIGHT = 440;
     private static final double SCALE_MAX = 2;
 
+    /// The steps in which a drawing gets smaller until it has room.
+    private static final double SCALE_STEP = 0.02;
+
     private final DrawingView drawing;
+    private LessonView.Room room = (width, height) -> true;
     private final Scale scale = new Scale(1, 1);
     private double resolution = 1;
     private double scaleMin = 1;
@@ -25,10 +29,37 @@ final class ScaledDrawing extends Region {
         setMinSize(0, 0);
     }
 
-    /// @param times the smallest scale, also if the drawing then has less room than it wants
+    /// @param times the smallest scale, unless only a smaller one gives the drawing its room
     void setScaleMin(double times) {
         scaleMin = times;
         requestLayout();
+    }
+
+    /// What the drawing needs for its present content.
+    void setRoom(LessonView.Room needed) {
+        room = needed;
+        if (times() != scale.getX()) {
+            requestLayout();
+        }
+    }
+
+    /// As large as fits. Where [#scaleMin] asks for more, large letters must not cost what the
+    /// drawing would show with smaller ones.
+    private double times() {
+        double fitting =
+                Math.clamp(Math.min(getWidth() / WIDTH, getHeight() / HEIGHT), 1, SCALE_MAX);
+        if (fitting >= scaleMin || !hasRoom(fitting)) {
+            return Math.max(fitting, scaleMin);
+        }
+        double times = scaleMin;
+        while (times > fitting && !hasRoom(times)) {
+            times -= SCALE_STEP;
+        }
+        return Math.max(times, fitting);
+    }
+
+    private boolean hasRoom(double times) {
+        return room.isEnough(Math.floor(getWidth() / times), Math.floor(getHeight() / times));
     }
 
     /// @param factor window pixels per pixel of this node
@@ -39,8 +70,7 @@ final class ScaledDrawing extends Region {
 
     @Override
     protected void layoutChildren() {
-        double times =
-                Math.clamp(Math.min(getWidth() / WIDTH, getHeight() / HEIGHT), scaleMin, SCALE_MAX);
+        double times = times();
         if (times != scale.getX()) {
             scale.setX(times);
             scale.setY(times);

@@ -28,9 +28,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Draws held, delayed and dropped frames at their places on the wires.
 ///
@@ -105,15 +107,33 @@ record HeldFrames(
         return say(count == 1 ? "%s message" : "%s messages", count);
     }
 
-    void draw(DrawingBuilder drawing, DrawingInput input) {
+    void draw(DrawingBuilder drawing, DrawingInput input, StageOptions options) {
         FrameTraffic traffic = input.snapshot().traffic();
         List<Swallowed> swallowed =
                 traffic.swallowed().stream()
                         .filter(each -> input.nowMs() - each.atMs() < SWALLOWED_MS)
                         .toList();
-        if (!traffic.waiting().isEmpty() || !swallowed.isEmpty()) {
-            new Layer(drawing, input, swallowed).draw();
+        List<Held> waiting =
+                traffic.waiting().stream().filter(each -> isShown(each, traffic, options)).toList();
+        if (!waiting.isEmpty() || !swallowed.isEmpty()) {
+            new Layer(drawing, input, waiting, swallowed, options.isLesson()).draw();
         }
+    }
+
+    /// A lesson stops the time while the student reads. That is no fault, and has no sign.
+    private static boolean isShown(Held frame, FrameTraffic traffic, StageOptions options) {
+        if (!options.isLesson() || !traffic.paused() || !frame.isHeld()) {
+            return true;
+        }
+        return Stream.of(frame, traffic.first(frame))
+                .filter(Objects::nonNull)
+                .anyMatch(each ->
+                        options.holds()
+                                .isHeld(
+                                        each.apiKey(),
+                                        each.asker(),
+                                        each.asked(),
+                                        each.toController()));
     }
 
     /// A single drawing.
@@ -124,6 +144,7 @@ record HeldFrames(
         private final List<Swallowed> swallowed;
         private final Map<Ends, List<Held>> queues = new LinkedHashMap<>();
         private final LinkPaths paths;
+        private final boolean isLesson;
 
         /// The boxes that are taken: nothing is drawn over them.
         private final List<Box> taken = new ArrayList<>();
@@ -131,12 +152,18 @@ record HeldFrames(
         /// Frames without a place on a wire, by the broker at which they wait.
         private final Map<Integer, List<Held>> without = new TreeMap<>();
 
-        Layer(DrawingBuilder drawing, DrawingInput input, List<Swallowed> swallowed) {
+        Layer(
+                DrawingBuilder drawing,
+                DrawingInput input,
+                List<Held> waiting,
+                List<Swallowed> swallowed,
+                boolean isLesson) {
+            this.isLesson = isLesson;
             this.drawing = drawing;
             this.input = input;
             this.traffic = input.snapshot().traffic();
             this.swallowed = swallowed;
-            for (Held each : traffic.waiting()) {
+            for (Held each : waiting) {
                 queues.computeIfAbsent(Ends.of(each, lines), _ -> new ArrayList<>()).add(each);
             }
             Set<Ends> all = new HashSet<>(queues.keySet());
@@ -437,7 +464,11 @@ record HeldFrames(
             if (card == null) {
                 return;
             }
-            String words = say("%s waiting", messages(frames.size()));
+            // A student would take a message for a record.
+            String words =
+                    isLesson
+                            ? say("%s waiting in the network", frames.size())
+                            : say("%s waiting", messages(frames.size()));
             if (drawing.badgeWidth(words, TextStyle.SMALL_STRONG) > card.width() - BUTTONS) {
                 words = say("%s waiting", frames.size());
             }

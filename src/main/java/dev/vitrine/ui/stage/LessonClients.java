@@ -19,9 +19,11 @@ import dev.vitrine.workload.ReceivedRecord;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
 /// Places and draws the clients of a lesson: producers at the left, consumers at the right in the
@@ -65,6 +67,10 @@ final class LessonClients {
             return new Unit(null, List.of(card), null);
         }
 
+        boolean runs() {
+            return start != null || cards.stream().anyMatch(LessonCard::isHere);
+        }
+
         double height() {
             return height(LessonCard::height);
         }
@@ -100,7 +106,7 @@ final class LessonClients {
         this.controls = TurnControl.of(options, content.snapshot());
         this.groupsColumn = geometry.groups();
         Box left = geometry.clients();
-        place(left, producerUnits(LessonCard.inner(left.width())), producers);
+        place(left, producerUnits(left), producers);
         place(groupsColumn, consumerUnits(), consumers);
     }
 
@@ -123,7 +129,17 @@ final class LessonClients {
 
     // ---- what there is -------------------------------------------------------------------------
 
-    private List<Unit> producerUnits(double width) {
+    /// The most detailed form in which all producers fit.
+    private List<Unit> producerUnits(Box column) {
+        double width = LessonCard.inner(column.width());
+        List<Unit> full = producerUnits(width, false);
+        return full.size() == 1 || needed(full) <= column.height()
+                ? full
+                : producerUnits(width, true);
+    }
+
+    /// @param isShort whether the cards say only what became of the records
+    private List<Unit> producerUnits(double width, boolean isShort) {
         List<Unit> units = new ArrayList<>();
         for (ClientView client : content.snapshot().clients()) {
             if (client.produces()) {
@@ -133,7 +149,8 @@ final class LessonClients {
                                         client.name(),
                                         client.isHere(),
                                         closed(client),
-                                        ProducerSummary.of(drawing, client, options, width),
+                                        ProducerSummary.of(
+                                                drawing, client, options, width, isShort),
                                         buttons(client.name()))));
             }
         }
@@ -287,8 +304,11 @@ final class LessonClients {
     }
 
     /// The last one that the lesson does not ask about, and that the student need not start.
+    /// Clients that have ended go first, and those that use what the lesson asks about go last.
     private Unit lastToLeaveOut(List<Unit> units) {
-        for (Unit unit : units.reversed()) {
+        List<Unit> order = new ArrayList<>(units.reversed());
+        order.sort(Comparator.comparing(Unit::runs).thenComparing(this::usesWhatIsAskedAbout));
+        for (Unit unit : order) {
             GroupFrame frame = unit.frame();
             boolean isAsked =
                     unit.start() != null
@@ -303,6 +323,20 @@ final class LessonClients {
             }
         }
         return units.getLast();
+    }
+
+    private boolean usesWhatIsAskedAbout(Unit unit) {
+        return unit.cards().stream()
+                .map(card -> content.snapshot().client(card.client()))
+                .filter(Objects::nonNull)
+                .flatMap(client -> client.topics().stream())
+                .anyMatch(topic -> pointedOut.stream().anyMatch(thing -> isOf(topic, thing)));
+    }
+
+    private static boolean isOf(String topic, Subject thing) {
+        return thing.equals(new Subject.OfTopic(topic))
+                || thing instanceof Subject.OfPartition partition
+                        && partition.topic().equals(topic);
     }
 
     private boolean isAskedAbout(Subject thing) {

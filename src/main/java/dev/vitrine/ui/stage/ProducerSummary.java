@@ -19,11 +19,16 @@ final class ProducerSummary {
 
     private ProducerSummary() {}
 
+    /// @param isShort whether to leave out what it does
     static List<CardPart> of(
-            DrawingBuilder drawing, ClientView producer, StageOptions options, double width) {
+            DrawingBuilder drawing,
+            ClientView producer,
+            StageOptions options,
+            double width,
+            boolean isShort) {
         PanelTexts texts = options.texts();
         List<CardPart> parts = new ArrayList<>();
-        if (producer.isHere()) {
+        if (producer.isHere() && !isShort) {
             String does = does(producer, options);
             parts.addAll(CardPart.Line.wrapped(drawing, does, TextStyle.BODY, Ink.MUTED, width));
         }

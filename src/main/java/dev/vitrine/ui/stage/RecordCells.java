@@ -209,21 +209,11 @@ final class RecordCells {
 
     private void text(Box box, @Nullable RecordRow row, Tint ink, Tint on) {
         String whole = row == null ? "" : RecordText.onCell(row);
-        String text = letters(whole, box.width());
-        if (!text.isEmpty()) {
+        CellLabel label = CellLabel.of(whole, box.width(), drawing::width);
+        if (!label.text().isEmpty()) {
             drawing.labelCentred(
-                    box.centreX(), box.centreY(), text, TextStyle.SMALL_STRONG, ink, on);
+                    box.centreX(), box.centreY(), label.text(), label.style(), ink, on);
         }
-    }
-
-    /// As many letters as fit. An ellipsis would take the room of two of them.
-    private String letters(String text, double width) {
-        int length = text.length();
-        while (length > 0
-                && drawing.width(text.substring(0, length), TextStyle.SMALL_STRONG) > width) {
-            length--;
-        }
-        return text.substring(0, length);
     }
 
     /// The text of the record with a line through it; a cross if the text is not known.

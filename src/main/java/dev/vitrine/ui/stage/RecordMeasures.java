@@ -1,10 +1,15 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /// The measures of a row at [ZoomLevel#RECORDS], the same on all cards. From top to bottom a row
 /// has a title, the cells, their offsets, in some lessons their epochs, and the marks of the
@@ -21,6 +26,9 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
 
     /// Up to this number all records of a log are drawn.
     static final int RECORDS = 20;
+
+    /// With fewer wide cells the logs are drawn with narrow ones.
+    static final int CELLS_MIN = 10;
 
     /// Room for a line below the cells that have been read.
     static final double READ = 7;
@@ -67,11 +75,40 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
         double width = geometry.cards().getFirst().width() - 2 * PADDING + GAP;
         double offset = measure.width(NumberFormats.grouped(last), TextStyle.MONO) + OFFSET_AIR;
         double least = Math.max(PITCH_MIN, Math.ceil(offset));
+        if (most > RECORDS) {
+            // Older records are left out anyway, so the others get room for their texts.
+            double widest = Math.min(PITCH_MAX, Math.floor(width / CELLS_MIN));
+            least = Math.max(least, Math.min(Math.ceil(textWidth(measure, content)) + GAP, widest));
+        }
         double wanted = Math.floor(width / Math.min(most, RECORDS));
         double pitch = StageGeometry.clamp(wanted, least, Math.max(least, PITCH_MAX));
         int cells = (int) Math.clamp(Math.floor(width / pitch), 1, RECORDS);
         return new RecordMeasures(
                 title(content), StageGeometry.clamp(height, CELL_MIN, CELL_MAX), cells, pitch);
+    }
+
+    /// The widest key or record number of the producers. Unlike the records that are shown, they do
+    /// not change from one moment to the next.
+    private static double textWidth(TextMeasure measure, StageContent content) {
+        return content.snapshot().clients().stream()
+                .flatMapToDouble(client -> textWidths(measure, client))
+                .max()
+                .orElse(0);
+    }
+
+    private static DoubleStream textWidths(TextMeasure measure, ClientView client) {
+        String keys = client.settings().get("keys");
+        if (keys != null) {
+            return Stream.of(keys.replaceFirst(" … .*", "").split(", "))
+                    .mapToDouble(key -> measure.width(key, TextStyle.SMALL_STRONG));
+        }
+        Produced produced = client.produced();
+        if (produced == null) {
+            return DoubleStream.empty();
+        }
+        // No digit is wider than this one.
+        String number = "#" + "4".repeat(Long.toString(produced.sent()).length());
+        return DoubleStream.of(CellLabel.widthMin(number, measure));
     }
 
     /// The first offset to show. Deleted records keep their place as long as there is room.

@@ -25,10 +25,21 @@ final class RecordText {
             return row.id() == null ? "" : "#" + row.id().number();
         }
         int end = 0;
-        while (end < content.length() && " :,;=".indexOf(content.charAt(end)) < 0) {
+        while (end < content.length() && !endsWord(content, end)) {
             end++;
         }
         return content.substring(0, end);
+    }
+
+    /// `1,5` and `12:30` are one word each.
+    private static boolean endsWord(String text, int at) {
+        boolean isInNumber =
+                ":,".indexOf(text.charAt(at)) >= 0
+                        && at > 0
+                        && at + 1 < text.length()
+                        && Character.isDigit(text.charAt(at - 1))
+                        && Character.isDigit(text.charAt(at + 1));
+        return !isInNumber && " :,;=".indexOf(text.charAt(at)) >= 0;
     }
 
     static boolean hasKey(RecordRow row) {

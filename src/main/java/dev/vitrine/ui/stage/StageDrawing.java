@@ -1,10 +1,10 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.projection.snapshot.Subject;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.FrameTraffic;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -111,7 +111,7 @@ record StageDrawing(
         Drawing between = moving.drawing(input.width(), geometry.height());
         DrawingBuilder standing = new DrawingBuilder(measure);
         if (recordDots.content().options().showsAll()) {
-            heldFrames.draw(standing, input);
+            heldFrames.draw(standing, input, recordDots.content().options());
         }
         Drawing onTop = standing.drawing(input.width(), geometry.height());
         DrawingBuilder pointing = new DrawingBuilder(measure);

@@ -16,6 +16,8 @@ import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+
 /// Draws the stage at the closest [ZoomLevel] at which all partitions fit, or at the one that the
 /// user chose.
 public final class StageLayout implements DrawingSource {
@@ -24,9 +26,6 @@ public final class StageLayout implements DrawingSource {
 
     /// A log with fewer cells is drawn as a bar.
     private static final int CELLS_MIN = 4;
-
-    /// With fewer wide cells the logs are drawn with narrow ones.
-    private static final int RECORDS_MIN = 10;
 
     /// How often texts are drawn again while requests move, in the pulse's time. Drawing only the
     /// requests is much cheaper.
@@ -221,12 +220,7 @@ public final class StageLayout implements DrawingSource {
             rested = null;
             return empty(input, measure);
         }
-        StageGeometry.Load load =
-                new StageGeometry.Load(
-                        content.brokers().size(),
-                        content.rowsMax(),
-                        content.hasInternal(),
-                        RecordMeasures.around(content));
+        StageGeometry.Load load = load(content);
         StageGeometry geometry =
                 chosen == null
                         ? nearest(input, content, load, measure)
@@ -291,27 +285,47 @@ public final class StageLayout implements DrawingSource {
         if (content.options().isLesson()) {
             StageGeometry records =
                     StageGeometry.of(ZoomLevel.RECORDS, input.width(), input.height(), load);
-            if (hasRoom(records, input, load)
-                    && RecordMeasures.of(measure, content, records).cells() >= RECORDS_MIN) {
+            if (hasRoomForRecords(records, input.height(), content, measure)) {
                 return records;
             }
         }
         StageGeometry lanes =
                 StageGeometry.of(ZoomLevel.LANES, input.width(), input.height(), load);
-        if (hasRoom(lanes, input, load)
+        if (hasRoom(lanes, input.height(), load)
                 && RowMeasures.of(measure, content, lanes).cells(lanes.cards().getFirst().width())
                         >= CELLS_MIN) {
             return lanes;
         }
         StageGeometry rows = StageGeometry.of(ZoomLevel.ROWS, input.width(), input.height(), load);
-        return hasRoom(rows, input, load)
+        return hasRoom(rows, input.height(), load)
                 ? rows
                 : StageGeometry.of(ZoomLevel.MATRIX, input.width(), input.height(), load);
     }
 
-    private static boolean hasRoom(
-            StageGeometry geometry, DrawingInput input, StageGeometry.Load load) {
-        return geometry.fitting() >= load.rows() && geometry.height() <= input.height();
+    /// Whether a lesson's stage of this size shows the texts of the records.
+    public boolean showsRecords(
+            Snapshot snapshot, double width, double height, TextMeasure measure) {
+        StageContent content = new StageContent(snapshot, snapshot.atMs(), options, List.of());
+        StageGeometry records = StageGeometry.of(ZoomLevel.RECORDS, width, height, load(content));
+        return hasRoomForRecords(records, height, content, measure);
+    }
+
+    private static StageGeometry.Load load(StageContent content) {
+        return new StageGeometry.Load(
+                content.brokers().size(),
+                content.rowsMax(),
+                content.hasInternal(),
+                RecordMeasures.around(content));
+    }
+
+    private static boolean hasRoomForRecords(
+            StageGeometry records, double height, StageContent content, TextMeasure measure) {
+        return hasRoom(records, height, load(content))
+                && RecordMeasures.of(measure, content, records).cells() >= RecordMeasures.CELLS_MIN;
+    }
+
+    private static boolean hasRoom(StageGeometry geometry, double height, StageGeometry.Load load) {
+        return geometry.fitting() >= load.rows() && geometry.height() <= height;
     }
 
     private static Drawing empty(DrawingInput input, TextMeasure measure) {

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.PanelTexts;
@@ -16,7 +17,10 @@ import java.util.Set;
 /// @param terms the terms that are explained; labels of others are left out
 /// @param turn the actions of the student's turn that are still to be done; their controls pulse
 /// @param texts the texts of a lesson's stage in the user's language
-public record StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn, PanelTexts texts) {
+/// @param holds the faults that hold frames. While time stands still all frames wait, and a lesson
+///   shows only these
+public record StageOptions(
+        boolean isLesson, Set<Term> terms, List<Action> turn, PanelTexts texts, Links holds) {
     /// For exploring freely: all labels.
     public static final StageOptions EXPLORE =
             new StageOptions(false, EnumSet.allOf(Term.class), List.of());
@@ -29,6 +33,11 @@ public record StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn,
         inOrder.addAll(terms);
         terms = Collections.unmodifiableSet(inOrder);
         turn = List.copyOf(turn);
+    }
+
+    /// Without a fault that holds frames.
+    public StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn, PanelTexts texts) {
+        this(isLesson, terms, turn, texts, Links.CLEAR);
     }
 
     /// In English.

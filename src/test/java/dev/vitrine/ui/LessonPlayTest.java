@@ -1,0 +1,81 @@
+package dev.vitrine.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.model.LessonModel;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// How a lesson in the window keeps its texts and its picture together.
+final class LessonPlayTest {
+    private final List<String> calls = new ArrayList<>();
+
+    private final class NotedPacing implements LessonPlay.Pacing {
+        @Override
+        public void awaitPicture() {
+            calls.add("the picture catches up");
+        }
+
+        @Override
+        public void beginWait(boolean runsOn) {
+            calls.add(runsOn ? "time runs" : "time stops");
+        }
+
+        @Override
+        public void endWait() {
+            calls.add("time runs");
+        }
+
+        @Override
+        public void followNextRecord() {}
+    }
+
+    @Test
+    void timeStopsBeforeThePictureCatchesUpWithTheValuesOfAnExplanation()
+            throws InterruptedException {
+        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        Lesson lesson = library.read(library.find("kill-the-leader").orElseThrow());
+        LessonModel model = new LessonModel();
+        LessonPlay play =
+                new LessonPlay(
+                        lesson,
+                        model,
+                        () -> Snapshot.EMPTY,
+                        Runnable::run,
+                        _ -> {},
+                        new NotedPacing());
+        model.promptProperty()
+                .subscribe((before, now) -> {
+                    if (now == LessonModel.Prompt.CONTINUE) {
+                        play.continueLesson();
+                    }
+                });
+        beginAStepWithValues(lesson, play);
+
+        play.onExplanation("The lag is 35.");
+        play.awaitContinue();
+
+        assertThat(calls).startsWith("time stops", "the picture catches up");
+        assertThat(model.explanationProperty().get()).isEqualTo("The lag is 35.");
+    }
+
+    private static void beginAStepWithValues(Lesson lesson, LessonPlay play) {
+        for (int chapter = 1; chapter <= lesson.chapters().size(); chapter++) {
+            List<Lesson.Step> steps = lesson.chapters().get(chapter - 1).steps();
+            for (Lesson.Step step : steps) {
+                if (step.explanation().contains("{") && !step.guidance().running()) {
+                    play.onStep(chapter + "." + (steps.indexOf(step) + 1), step);
+                    return;
+                }
+            }
+        }
+        throw new AssertionError("no explanation has values");
+    }
+}
