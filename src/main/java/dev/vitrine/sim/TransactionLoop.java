@@ -169,6 +169,10 @@ final class TransactionLoop {
         asks = false;
         boolean endsLastEpoch = next == Phase.ENDING && epoch == TransactionOptions.LAST_EPOCH;
         boolean isLong = random.nextInt(endsLastEpoch ? 2 : LONG_PAUSE_EVERY) == 0;
+        if (endsLastEpoch && isLong) {
+            // Only an abort succeeds after a time-out, and answers with the next epoch.
+            commits &= random.nextBoolean();
+        }
         long longest = isLong ? 2L * habits.timeoutMs : habits.pauseMsMax;
         notBeforeMs = client.env.clock().nowMs() + random.nextLong(longest + 1);
     }
