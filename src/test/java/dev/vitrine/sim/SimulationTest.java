@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.vitrine.SealedRecords;
 import dev.vitrine.fault.Fault;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -20,10 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -38,6 +41,9 @@ final class SimulationTest {
     private static final int SEEDS_TRIED = 400;
 
     private static final String PLANTED_BUGS = "src/test/resources/planted-bugs.csv";
+
+    /// The seeds that `-Dseeds=write` has found. They are written when the file is no longer read.
+    private static final Map<PlantedBug, Long> FOUND = new ConcurrentHashMap<>();
 
     @Test
     void clustersUnderFaultsKeepTheirPromises() throws Exception {
@@ -123,8 +129,7 @@ final class SimulationTest {
     /// the seeds that no longer catch their bug.
     @ParameterizedTest
     @CsvFileSource(files = PLANTED_BUGS, delimiter = '|')
-    void aPlantedBugIsCaughtByItsInvariant(PlantedBug bug, String seeds, String invariant)
-            throws IOException {
+    void aPlantedBugIsCaughtByItsInvariant(PlantedBug bug, String seeds, String invariant) {
         String[] ends = seeds.split("\\.\\.");
         if (LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[1]))
                 .anyMatch(seed -> catches(seed, bug, invariant))) {
@@ -138,7 +143,14 @@ final class SimulationTest {
                         .filter(seed -> catches(seed, bug, invariant))
                         .findFirst();
         assertThat(other).as("a seed up to %d that catches %s", SEEDS_TRIED, bug).isPresent();
-        writeSeed(bug, other.getAsLong());
+        FOUND.put(bug, other.getAsLong());
+    }
+
+    @AfterAll
+    static void writeSeeds() throws IOException {
+        for (Map.Entry<PlantedBug, Long> found : FOUND.entrySet()) {
+            writeSeed(found.getKey(), found.getValue());
+        }
     }
 
     private static void writeSeed(PlantedBug bug, long seed) throws IOException {
