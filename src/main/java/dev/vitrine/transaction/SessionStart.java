@@ -35,6 +35,9 @@ sealed interface SessionStart {
     /// @param newProducerId -1 when there is none yet
     static SessionStart of(
             InitProducerId request, Transaction now, int version, long newProducerId, long dateMs) {
+        if (now.isNextProducer(request.producerId())) {
+            return new Refused(Errors.CONCURRENT_TRANSACTIONS);
+        }
         if (request.continues() && !isProducerOf(now, request)) {
             return new Refused(Errors.PRODUCER_FENCED);
         }

@@ -83,6 +83,11 @@ public record Transaction(
         return isUsedUp() && newProducerId == NO_PRODUCER;
     }
 
+    /// Whether a producer has the id that counts only when this transaction is complete.
+    boolean isNextProducer(long claimedId) {
+        return nextProducerId != NO_PRODUCER && nextProducerId == claimedId;
+    }
+
     private short raisedEpoch() {
         return (short) Math.min(epoch + 1, Short.MAX_VALUE);
     }

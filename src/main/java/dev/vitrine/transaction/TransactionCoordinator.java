@@ -466,7 +466,8 @@ public final class TransactionCoordinator implements Coordinator {
                 id,
                 shard -> {
                     Transaction now = shard.transactions.get(id);
-                    if (decides && shard.deciding.contains(id)) {
+                    boolean isEarly = now != null && now.isNextProducer(claim.producerId());
+                    if (isEarly || (decides && shard.deciding.contains(id))) {
                         reject.accept(Errors.CONCURRENT_TRANSACTIONS);
                     } else if (now == null || now.producerId() != claim.producerId()) {
                         reject.accept(Errors.INVALID_PRODUCER_ID_MAPPING);

@@ -20,6 +20,9 @@ sealed interface TransactionEnd {
     /// @param newProducerId -1 when there is none yet
     static TransactionEnd of(
             EndTransaction request, Transaction now, long newProducerId, long dateMs) {
+        if (now.isNextProducer(request.claim().producerId())) {
+            return new Refused(Errors.CONCURRENT_TRANSACTIONS);
+        }
         return request.raisesEpoch()
                 ? ofNewer(request, now, newProducerId, dateMs)
                 : ofOlder(request, now, dateMs);

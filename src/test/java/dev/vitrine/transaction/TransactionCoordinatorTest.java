@@ -399,6 +399,19 @@ final class TransactionCoordinatorTest {
         assertThat(endNewer(100, last, true)).isEqualTo("INVALID_PRODUCER_ID_MAPPING");
     }
 
+    /// It gets that id before the markers are written. Other errors would be fatal for it.
+    @Test
+    void theNextProducerIdWaitsUntilTheTransactionBeforeIsComplete() {
+        int last = Short.MAX_VALUE - 1;
+        useUpEpochs();
+        addNewer(100, last);
+        assertThat(endNewer(100, last, true)).isEqualTo("101:0");
+        assertThat(List.of(addNewer(101, 0).name(), endNewer(101, 0, false), init(101, 0)))
+                .containsOnly("CONCURRENT_TRANSACTIONS");
+        writeMarkers();
+        assertThat(addNewer(101, 0)).isEqualTo(Errors.NONE);
+    }
+
     /// As when the feature is raised while a producer has a transaction open.
     @Test
     void aProducerCanChangeToTheNewerProtocolInATransaction() {
