@@ -25,19 +25,23 @@ final class RunFiles {
     private final FilePrompt files;
     private final Commands commands;
     private final Notifications notifications;
+    private final Consumer<Runnable> beforeEnd;
     private final Consumer<Recording> opened;
 
+    /// @param beforeEnd runs its argument if the running cluster may end
     /// @param opened receives a run that was opened
     RunFiles(
             TimeTravel travel,
             FilePrompt files,
             Commands commands,
             Notifications notifications,
+            Consumer<Runnable> beforeEnd,
             Consumer<Recording> opened) {
         this.travel = travel;
         this.files = files;
         this.commands = commands;
         this.notifications = notifications;
+        this.beforeEnd = beforeEnd;
         this.opened = opened;
     }
 
@@ -76,7 +80,7 @@ final class RunFiles {
     void open() {
         Path from = files.toRead(RUNS);
         if (from != null) {
-            open(from, () -> {});
+            beforeEnd.accept(() -> open(from, () -> {}));
         }
     }
 

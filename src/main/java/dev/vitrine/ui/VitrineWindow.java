@@ -132,7 +132,9 @@ final class VitrineWindow implements AutoCloseable {
         travel = new TimeTravel(commands, this::showAnotherRun);
         current = new CurrentSession(commands, notifications, travel);
         incidents = new RunIncidents(travel, this::now, model, notifications);
-        runFiles = new RunFiles(travel, files, commands, notifications, this::show);
+        runFiles =
+                new RunFiles(
+                        travel, files, commands, notifications, this::askBeforeEnd, this::show);
         time = new TimeActions(current, travel, commands, notifications, runFiles, this::fork);
         timeBar = new TimeBar(time, ZoneId.systemDefault());
         films = new Films(timeBar, travel, files, commands, notifications, model, layout);
@@ -363,7 +365,11 @@ final class VitrineWindow implements AutoCloseable {
 
     private void playFreely(TimingPreset with) {
         overlays.hide();
-        sessions.playFreely(with);
+        askBeforeEnd(() -> sessions.playFreely(with));
+    }
+
+    private void askBeforeEnd(Runnable ending) {
+        sessions.askBeforeEnd(ending);
     }
 
     private void openCharts() {

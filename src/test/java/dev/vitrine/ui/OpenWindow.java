@@ -177,6 +177,12 @@ final class OpenWindow implements AutoCloseable {
                 });
     }
 
+    /// Answers the question before a cluster ends that the user has changed.
+    void agreeToDiscard() {
+        Await.until("the question", () -> stage.getScene().lookup("#discard-sheet").isVisible());
+        robot.clickOn("#discard-cluster");
+    }
+
     void clickBroker(int node) {
         clickOn(window.stage(), "broker-" + node, NAME);
     }

@@ -133,6 +133,7 @@ final class PastJourneyTest {
         open.choose("#time-run", "time-save");
         Await.until("it is saved", () -> said().equals("Saved: " + run));
         open.choose("#time-run", "time-open");
+        open.agreeToDiscard();
         Await.until("it is open", () -> said().equals("Opened: " + run));
         Await.until("its end", () -> end() == 10);
         assertThat(Fx.on(() -> open.window().session())).isNull();

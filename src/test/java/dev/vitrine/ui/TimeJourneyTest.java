@@ -108,6 +108,7 @@ final class TimeJourneyTest {
         open.choose("#time-run", "time-save");
         Await.until("the run is written", () -> said().equals("Saved: " + run));
         open.choose("#time-run", "time-open");
+        open.agreeToDiscard();
         Await.until("it is open", () -> said().equals("Opened: " + run));
         Await.until("its end is shown", () -> state().equals("PAST") && appended() >= end);
         assertThat(Fx.on(() -> open.window().session())).isNull();
@@ -117,13 +118,15 @@ final class TimeJourneyTest {
 
     @Test
     void anotherClusterBeginsWithTheTimingsOfProduction() {
-        try (OpenWindow opened = OpenWindow.ofThreeBrokers()) {
+        try (OpenWindow opened = OpenWindow.withOrders()) {
             open = opened;
             Session before = open.session();
             assertThat(before.timings()).isEqualTo(TimingPreset.CLASSROOM);
             open.robot.clickOn("#timings");
             Await.until("the table", () -> scene("#timings-sheet").isVisible());
             open.robot.clickOn("#timings-production");
+            assertThat(open.session()).as("the cluster with the user's topic").isSameAs(before);
+            open.agreeToDiscard();
             Await.until(
                     "another cluster",
                     () -> open.window().session() != null && open.window().session() != before);
