@@ -10,7 +10,6 @@ import dev.vitrine.ui.draw.PictureDifference;
 import javafx.scene.image.Image;
 
 import java.awt.image.BufferedImage;
-import java.awt.image.DataBufferInt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import javax.imageio.ImageIO;
 /// picture and the difference are written to `target/golden`. A missing golden fails. `mvn test
 /// -Dgoldens=write` writes them all anew; look at them before you commit.
 public final class Golden {
-    private static final Path GOLDENS = Path.of("src/test/resources/golden");
+    static final Path GOLDENS = Path.of("src/test/resources/golden");
     private static final Path ACTUALS = Path.of("target/golden");
 
     /// Between the pictures of a sheet.
@@ -63,40 +62,6 @@ public final class Golden {
                     "%s: %d pixels of one tile differ from the golden; see %s and %s"
                             .formatted(name, difference.pixelsInTile(), actual, out));
         }
-    }
-
-    /// The picture so many pixels wide, each the mean of those that it stands for.
-    public static BufferedImage small(Image image, int width) {
-        BufferedImage from = Picture.pixels(image);
-        int[] data = ((DataBufferInt) from.getRaster().getDataBuffer()).getData();
-        int height = Math.round((float) from.getHeight() * width / from.getWidth());
-        BufferedImage to = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
-        for (int y = 0; y < height; y++) {
-            int top = y * from.getHeight() / height;
-            int bottom = (y + 1) * from.getHeight() / height;
-            for (int x = 0; x < width; x++) {
-                int left = x * from.getWidth() / width;
-                int right = (x + 1) * from.getWidth() / width;
-                to.setRGB(x, y, mean(data, from.getWidth(), left, top, right, bottom));
-            }
-        }
-        return to;
-    }
-
-    private static int mean(int[] data, int row, int left, int top, int right, int bottom) {
-        long red = 0;
-        long green = 0;
-        long blue = 0;
-        for (int y = top; y < bottom; y++) {
-            for (int x = left; x < right; x++) {
-                int rgb = data[y * row + x];
-                red += rgb >> 16 & 0xff;
-                green += rgb >> 8 & 0xff;
-                blue += rgb & 0xff;
-            }
-        }
-        long count = (long) (right - left) * (bottom - top);
-        return (int) (((red / count) << 16) | ((green / count) << 8) | (blue / count));
     }
 
     /// Pictures in rows, on one.

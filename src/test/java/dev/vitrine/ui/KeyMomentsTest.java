@@ -44,9 +44,11 @@ final class KeyMomentsTest {
 
     static List<String> lessons() {
         String wanted = System.getProperty("lessons", "");
-        if (!wanted.isEmpty()) {
-            return List.of(wanted.split(","));
-        }
+        return wanted.isEmpty() ? all() : List.of(wanted.split(","));
+    }
+
+    /// The ids of the lessons that have a picture.
+    static List<String> all() {
         List<String> all = new ArrayList<>(List.of(WELCOME));
         for (Path file : SHIPPED.files()) {
             Lesson lesson = SHIPPED.read(file);

@@ -8,14 +8,12 @@ import dev.vitrine.ui.model.Catalogue.Progress;
 
 import javafx.scene.image.Image;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /// The window while one chooses among twenty lessons, and while a step points things out.
@@ -100,17 +98,14 @@ class LessonGoldenTest {
                     window.close();
                     return image;
                 });
-        Golden.check(name + "-" + look.name().toLowerCase(Locale.ROOT), picture);
+        Golden.check(name, picture);
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = WindowPreferences.Look.class,
-            names = {"DARK", "LIGHT"})
-    void twentyLessonsAreListed(WindowPreferences.Look look) throws IOException {
+    @Test
+    void twentyLessonsAreListed() throws IOException {
         check(
-                "lesson-list",
-                look,
+                "lesson-list-light",
+                WindowPreferences.Look.LIGHT,
                 1_280,
                 720,
                 window -> {
@@ -120,14 +115,11 @@ class LessonGoldenTest {
                 });
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = WindowPreferences.Look.class,
-            names = {"DARK", "LIGHT"})
-    void aStepPointsThingsOut(WindowPreferences.Look look) throws IOException {
+    @Test
+    void aStepPointsThingsOut() throws IOException {
         check(
-                "lesson-step",
-                look,
+                "lesson-step-dark",
+                WindowPreferences.Look.DARK,
                 1_440,
                 900,
                 window ->

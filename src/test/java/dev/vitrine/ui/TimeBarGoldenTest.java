@@ -8,12 +8,10 @@ import dev.vitrine.ui.panel.TimeBar.State;
 
 import javafx.scene.image.Image;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 
 /// The time bar when a run is looked back at that others were forked off.
 final class TimeBarGoldenTest {
@@ -34,14 +32,12 @@ final class TimeBarGoldenTest {
                     List.of(new Trouble(5_000, 12_000, "kitchen: 5 rebalances in 7.0 s")),
                     30_000);
 
-    @ParameterizedTest
-    @EnumSource(
-            value = WindowPreferences.Look.class,
-            names = {"DARK", "LIGHT"})
-    void marksWhereRunsPart(WindowPreferences.Look look) throws IOException {
+    @Test
+    void marksWhereRunsPart() throws IOException {
         Image image =
                 Fx.on(() -> {
-                    VitrineWindow window = CannedWindow.of(1_280, 720, 100, false, look);
+                    VitrineWindow window =
+                            CannedWindow.of(1_280, 720, 100, false, WindowPreferences.Look.DARK);
                     TimeBar bar = (TimeBar) window.scene().lookup("#time");
                     bar.show(FORKED);
                     CannedWindow.settle(window);
@@ -49,6 +45,6 @@ final class TimeBarGoldenTest {
                     window.close();
                     return picture;
                 });
-        Golden.check("time-bar-forked-" + look.name().toLowerCase(Locale.ROOT), image);
+        Golden.check("time-bar-forked-dark", image);
     }
 }

@@ -10,21 +10,13 @@ import javafx.scene.text.Font;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
-import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// The whole window with a canned moment, and no cluster.
 class WindowGoldenTest {
-    private static final int[][] SIZES = {
-        {1_280, 720}, {1_440, 900}, {1_920, 1_080}, {3_840, 2_160}
-    };
-    private static final int SMALL_WIDTH = 480;
-
     /// A window that nobody sees. Its toolkit lays it out and draws it all the same.
     private static Image picture(
             int width, int height, int percent, boolean projector, WindowPreferences.Look look) {
@@ -36,32 +28,14 @@ class WindowGoldenTest {
         });
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = WindowPreferences.Look.class,
-            names = {"DARK", "LIGHT"})
-    void looksAsItDid(WindowPreferences.Look look) throws IOException {
-        Golden.check(
-                "window-" + look.name().toLowerCase(Locale.ROOT),
-                picture(1_440, 900, 100, false, look));
+    @Test
+    void looksAsItDidInTheDarkTheme() throws IOException {
+        Golden.check("window-dark", picture(1_440, 900, 100, false, WindowPreferences.Look.DARK));
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = WindowPreferences.Look.class,
-            names = {"DARK", "LIGHT"})
-    void looksAsItDidInEverySize(WindowPreferences.Look look) throws IOException {
-        List<List<BufferedImage>> rows = new ArrayList<>();
-        for (int[] size : SIZES) {
-            List<BufferedImage> row = new ArrayList<>();
-            for (int percent : List.of(100, 150, 200)) {
-                Image image = picture(size[0], size[1], percent, false, look);
-                row.add(Golden.small(image, SMALL_WIDTH));
-            }
-            row.add(Golden.small(picture(size[0], size[1], 100, true, look), SMALL_WIDTH));
-            rows.add(row);
-        }
-        Golden.check("sizes/window-" + look.name().toLowerCase(Locale.ROOT), Golden.sheet(rows));
+    @Test
+    void looksAsItDidInTheLightTheme() throws IOException {
+        Golden.check("window-light", picture(1_440, 900, 100, false, WindowPreferences.Look.LIGHT));
     }
 
     @ParameterizedTest

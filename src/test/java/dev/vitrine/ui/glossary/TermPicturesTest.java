@@ -30,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -105,18 +104,18 @@ final class TermPicturesTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(Theme.class)
-    void entriesLookAsTheyDid(Theme theme) throws IOException {
+    @Test
+    void entriesLookAsTheyDid() throws IOException {
         List<List<BufferedImage>> rows = new ArrayList<>();
         for (List<Term> row : SHOWN) {
             List<BufferedImage> pictures = new ArrayList<>();
             for (Term term : row) {
-                pictures.add(Picture.pixels(Fx.on(() -> entry(term, theme).snapshot(null, null))));
+                pictures.add(
+                        Picture.pixels(Fx.on(() -> entry(term, Theme.LIGHT).snapshot(null, null))));
             }
             rows.add(pictures);
         }
-        Golden.check("glossary-" + theme.name().toLowerCase(Locale.ROOT), Golden.sheet(rows));
+        Golden.check("glossary-light", Golden.sheet(rows));
     }
 
     private static Node entry(Term term, Theme theme) {

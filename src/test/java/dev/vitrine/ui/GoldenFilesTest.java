@@ -1,0 +1,55 @@
+package dev.vitrine.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The golden pictures stay few enough to review. Each version of each one stays in the history.
+class GoldenFilesTest {
+    private static final int PICTURES_MAX = 110;
+    private static final long BYTES_MAX = 8_000_000;
+
+    private static List<Path> files(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            // A Mac puts hidden files into the folders that a user looks at.
+            return all.filter(Files::isRegularFile)
+                    .filter(file -> !file.getFileName().toString().startsWith("."))
+                    .toList();
+        }
+    }
+
+    @Test
+    void picturesAreFewAndSmall() throws IOException {
+        List<Path> pictures = files(Golden.GOLDENS);
+
+        assertThat(pictures.size()).isBetween(1, PICTURES_MAX);
+        assertThat(pictures.stream().mapToLong(file -> file.toFile().length()).sum())
+                .isLessThan(BYTES_MAX);
+    }
+
+    /// A picture is the key moment of a lesson, or a test that compares pictures has its whole name
+    /// in quotes.
+    @Test
+    void everyPictureBelongsToATest() throws IOException {
+        StringBuilder tests = new StringBuilder();
+        for (Path file : files(Path.of("src/test/java/dev/vitrine/ui"))) {
+            String source = Files.readString(file);
+            if (source.contains("Golden.check(")) {
+                tests.append(source);
+            }
+        }
+        List<String> moments = KeyMomentsTest.all().stream().map(id -> "moment-" + id).toList();
+
+        assertThat(files(Golden.GOLDENS))
+                .map(file -> Golden.GOLDENS.relativize(file).toString().replace(".png", ""))
+                .filteredOn(name -> !moments.contains(name) && tests.indexOf('"' + name + '"') < 0)
+                .as("pictures that no test uses")
+                .isEmpty();
+    }
+}

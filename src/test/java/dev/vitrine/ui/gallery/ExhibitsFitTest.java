@@ -1,0 +1,83 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.ui.Enlarging;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.gallery.LayoutFaults.Fault;
+import dev.vitrine.ui.gallery.LayoutFaults.Kind;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// No exhibit has [LayoutFaults], at its own size or in a window of any size that is enlarged by as
+/// much as it allows.
+class ExhibitsFitTest {
+    private static final int[][] SIZES = {
+        {1_280, 720}, {1_440, 900}, {1_920, 1_080}, {3_840, 2_160}
+    };
+    private static final double[] SCALES = {1, 1.5, 2};
+
+    /// Faults that are accepted. An entry that matches no fault fails the test.
+    private static final List<Known> KNOWN =
+            List.of(
+                    new Known("timeline-healthy", Kind.TEXT_IS_COVERED, "'Fetch'"),
+                    // In the middle of a change of the zoom level, cards and rows pass each other.
+                    new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "broker-"),
+                    new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "replica-"));
+
+    /// @param what how the fault's description starts
+    private record Known(String exhibit, Kind kind, String what) {
+        boolean matches(Fault fault) {
+            return fault.kind() == kind && fault.what().startsWith(what);
+        }
+    }
+
+    static List<String> exhibits() {
+        return Fx.on(() -> Exhibits.all().stream().map(Exhibit::fullName).toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("exhibits")
+    void nothingOverlapsIsCutOffOrTooSmall(String name) {
+        List<Fault> faults = faultsInEverySize(Fx.on(() -> Exhibits.named(name)));
+        List<Known> known = KNOWN.stream().filter(each -> each.exhibit().equals(name)).toList();
+
+        assertThat(faults)
+                .filteredOn(fault -> known.stream().noneMatch(each -> each.matches(fault)))
+                .isEmpty();
+        assertThat(known)
+                .as("known faults that are mended; remove them from the list")
+                .filteredOn(each -> faults.stream().noneMatch(each::matches))
+                .isEmpty();
+    }
+
+    @Test
+    void everyKnownFaultNamesAnExhibit() {
+        assertThat(KNOWN).extracting(Known::exhibit).isSubsetOf(exhibits());
+    }
+
+    private static List<Fault> faultsInEverySize(Exhibit exhibit) {
+        List<Fault> all = new ArrayList<>(faults(exhibit, exhibit.width(), exhibit.height(), 1));
+        for (int[] size : SIZES) {
+            for (double scale : SCALES) {
+                double factor = Enlarging.factor(scale, size[0], size[1]);
+                all.addAll(faults(exhibit, size[0] / factor, size[1] / factor, factor));
+            }
+        }
+        return all;
+    }
+
+    private static List<Fault> faults(Exhibit exhibit, double width, double height, double scale) {
+        Drawing drawing = Canned.draw(Fx.on(exhibit.source()::get), exhibit, width, height);
+        String size = " in %.0f×%.0f".formatted(width, height);
+        return LayoutFaults.of(drawing, width, height, scale).stream()
+                .map(fault -> new Fault(fault.kind(), fault.what() + size))
+                .toList();
+    }
+}
