@@ -341,6 +341,23 @@ final class LedgerTest {
     }
 
     @Test
+    void readingARecordDoesNotAddToItsDuplicatesInTheLog() {
+        acknowledgeFifteen();
+        RecordId twice = new RecordId("app", 3);
+        Map<RecordId, Integer> copies = copiesOf(1, 15);
+        copies.put(twice, 2);
+        audit(copies, 16, 16);
+
+        for (int i = 0; i < 4; i++) {
+            ledger.read("reader", "", twice, "orders", 0, 2);
+        }
+        ledger.read("reader", "", new RecordId("app", 4), "orders", 0, 3);
+
+        assertThat(ledger.produced("app").duplicates()).isEqualTo(1);
+        assertThat(ledger.consumed("reader").duplicates()).isEqualTo(3);
+    }
+
+    @Test
     void consumerThatReadsARecordTwiceHasADuplicateAndTheRecordCountsBoth() {
         RecordId id = send("app", 1).getFirst();
 

@@ -19,12 +19,13 @@ import dev.vitrine.workload.ProducerPlan;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 /// Before the test of a challenge, a student can change what the challenge allows, and nothing
-/// else.
+/// else. During the test, the student can change nothing.
 final class ChallengeLimitsTest {
     private static final Lesson LESSON =
             LessonReader.read(
@@ -56,6 +57,7 @@ final class ChallengeLimitsTest {
 
     @Test
     void studentChangesOnlyWhatTheChallengeAllows() throws InterruptedException {
+        List<String> duringTheTest = new ArrayList<>();
         try (Player player =
                 Player.open(LESSON, LESSON.timings(), new EventHub(), config -> config)) {
             Outcome outcome =
@@ -67,12 +69,37 @@ final class ChallengeLimitsTest {
                                     change(player);
                                     return Map.of();
                                 }
+
+                                @Override
+                                public void onTest(Map<String, String> values) {
+                                    duringTheTest.add(
+                                            refusal(
+                                                    player,
+                                                    new Action.Configure(
+                                                            new Owner.Topic("orders"),
+                                                            "retention.ms",
+                                                            "2000")));
+                                    duringTheTest.add(
+                                            refusal(player, new Action.Send("shop", 1, -1)));
+                                }
                             });
 
+            assertThat(duringTheTest)
+                    .hasSize(2)
+                    .containsOnly("The test is running. Wait for its result.");
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();
             // After the test everything is allowed.
             player.executor().carryOut(new Action.Send("shop", 1, -1), false).join();
+        }
+    }
+
+    private static String refusal(Player player, Action action) {
+        try {
+            player.executor().change(action).join();
+            return "allowed: " + action.text();
+        } catch (ClusterException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 

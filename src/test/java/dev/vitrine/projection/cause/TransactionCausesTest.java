@@ -90,6 +90,18 @@ final class TransactionCausesTest extends EventsByHand {
     }
 
     @Test
+    void aGroupThatIsOnlyBehindIsNotHeldBack() {
+        commits(3);
+        now += TransactionCauses.OPEN_MS;
+        commits(4);
+        assertThat(explained()).as("it can still read offset 4").isEmpty();
+
+        now += TransactionCauses.OPEN_MS;
+        commits(5);
+        assertThat(explained()).hasSize(1);
+    }
+
+    @Test
     void nobodyWaitsForATransactionThatHasEnded() {
         transaction(TransactionState.PREPARE_COMMIT);
         now += TransactionCauses.OPEN_MS;

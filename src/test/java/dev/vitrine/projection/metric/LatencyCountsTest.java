@@ -1,0 +1,27 @@
+package dev.vitrine.projection.metric;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.projection.snapshot.Metrics.Latency;
+
+import org.junit.jupiter.api.Test;
+
+final class LatencyCountsTest {
+    @Test
+    void p50AndP99AreThe50thAnd99thOfAHundredDurations() {
+        LatencyCounts counts = new LatencyCounts();
+        add(counts, 49, 1);
+        add(counts, 1, 2);
+        add(counts, 48, 3);
+        add(counts, 1, 20);
+        add(counts, 1, 30);
+
+        assertThat(counts.view()).isEqualTo(new Latency(100, 2, 20));
+    }
+
+    private static void add(LatencyCounts counts, int times, long ms) {
+        for (int i = 0; i < times; i++) {
+            counts.add(ms);
+        }
+    }
+}

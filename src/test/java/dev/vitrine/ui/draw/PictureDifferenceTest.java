@@ -1,0 +1,52 @@
+package dev.vitrine.ui.draw;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.awt.image.BufferedImage;
+
+class PictureDifferenceTest {
+    private static final int WHITE = 0xffffff;
+
+    /// A black picture of two tiles, with pixels of a colour in its first row.
+    private static BufferedImage picture(int fromX, int pixels, int rgb) {
+        BufferedImage picture = new BufferedImage(64, 32, BufferedImage.TYPE_INT_RGB);
+        for (int x = fromX; x < fromX + pixels; x++) {
+            picture.setRGB(x, 0, rgb);
+        }
+        return picture;
+    }
+
+    private static BufferedImage black() {
+        return picture(0, 0, 0);
+    }
+
+    private static boolean differ(BufferedImage one, BufferedImage other) {
+        return PictureDifference.of(one, other, null).isVisible();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"red, 16", "green, 8", "blue, 0"})
+    void aDifferenceInOneChannelCounts(String channel, int shift) {
+        assertThat(differ(black(), picture(0, 32, 9 << shift))).as(channel).isTrue();
+        assertThat(differ(picture(0, 32, 9 << shift), black())).as(channel).isTrue();
+        assertThat(differ(black(), picture(0, 32, 8 << shift))).as(channel).isFalse();
+    }
+
+    @Test
+    void elevenPixelsInOneTileCount() {
+        assertThat(differ(black(), picture(0, 11, WHITE))).isTrue();
+        assertThat(differ(black(), picture(22, 20, WHITE))).as("ten in each tile").isFalse();
+    }
+
+    @Test
+    void onlyTheIgnoredAreaMayDiffer() {
+        PictureDifference difference =
+                PictureDifference.of(black(), picture(0, 32, WHITE), new Box(0, 0, 20, 1));
+
+        assertThat(difference.pixels()).isEqualTo(12);
+    }
+}
