@@ -108,7 +108,7 @@ final class FirstLessonsJourneyTest {
     private static void assertFinished(OpenWindow open, Phase phase) {
         String narration = Fx.on(() -> open.window().lesson().narrationProperty().get());
         assertThat(phase).as(narration).isEqualTo(Phase.FINISHED);
-        assertThat(narration).startsWith("End of the lesson. All");
+        assertThat(narration).containsPattern("^End of the lesson. (All \\d+ facts|The fact) held");
     }
 
     private static boolean isAt(LessonModel lesson, int step) {
@@ -150,9 +150,7 @@ final class FirstLessonsJourneyTest {
         Path file = LESSONS.find(id).orElseThrow();
         try (OpenWindow open = OpenWindow.withLesson(id, LESSONS)) {
             Phase phase = new LessonStudent(open, acts).playToItsEnd();
-            assertThat(phase)
-                    .as(Fx.on(() -> open.window().lesson().narrationProperty().get()))
-                    .isEqualTo(Phase.FINISHED);
+            assertFinished(open, phase);
             Ending ending =
                     Objects.requireNonNull(
                             Fx.on(() -> open.window().lesson().endingProperty().get()));
