@@ -118,6 +118,11 @@ final class Lessons implements LessonPanel.Actions {
         list();
     }
 
+    /// Drops a list that is still being read: JavaFX cannot style the nodes of a closed window.
+    void close() {
+        readings++;
+    }
+
     LessonLibrary library() {
         return library;
     }

@@ -648,6 +648,7 @@ final class VitrineWindow implements AutoCloseable {
         films.close();
         popovers.hide();
         preferences.save();
+        lessons.close();
         sessions.close();
         travel.close();
         appearance.close();

@@ -1,11 +1,77 @@
 package dev.vitrine.ui;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.EventHub;
+
+import javafx.stage.Stage;
+
 import org.junit.jupiter.api.Test;
 
 import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 
-/// A closed window leaves the memory. Otherwise the tests of the window need more and more.
+/// A closed window does no more work, and leaves the memory. Otherwise the tests of the window need
+/// more and more.
 final class ClosedWindowTest {
+    /// JavaFX forgets the styles of a closed window, and warns for each node that is styled later.
+    @Test
+    void closedWindowDoesNotFillItsListOfLessons() {
+        List<String> warnings = new ArrayList<>();
+        Logger css = Logger.getLogger("javafx.css");
+        Handler listener =
+                new StreamHandler() {
+                    @Override
+                    public void publish(LogRecord warning) {
+                        warnings.add(warning.getMessage());
+                    }
+                };
+        css.addHandler(listener);
+        try {
+            VitrineWindow closed =
+                    Fx.on(() -> {
+                        VitrineWindow window = newWindow();
+                        Stage stage = new Stage();
+                        window.watch(stage, new EventHub());
+                        window.lessons().list();
+                        window.close();
+                        stage.close();
+                        return window;
+                    });
+            // Another window starts to read the same lessons later.
+            VitrineWindow later = Fx.on(ClosedWindowTest::newWindow);
+            Fx.on(() -> {
+                later.lessons().list();
+                return true;
+            });
+            Await.until("the list", () -> later.lessons().catalogueProperty().getValue() != null);
+            Fx.on(() -> {
+                later.close();
+                return true;
+            });
+
+            assertThat(Fx.on(warnings::size)).as("warnings of JavaFX").isZero();
+            assertThat(Fx.on(() -> closed.lessons().catalogueProperty().getValue() == null))
+                    .isTrue();
+        } finally {
+            css.removeHandler(listener);
+        }
+    }
+
+    private static VitrineWindow newWindow() {
+        return new VitrineWindow(
+                StartOptions.ofFreePlay(0),
+                WindowPreferences.none(),
+                new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH));
+    }
+
     @Test
     void closedWindowIsCollected() {
         WeakReference<VitrineWindow> closed =
