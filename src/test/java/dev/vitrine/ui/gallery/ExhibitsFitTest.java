@@ -26,7 +26,6 @@ class ExhibitsFitTest {
     /// Faults that are accepted. An entry that matches no fault fails the test.
     private static final List<Known> KNOWN =
             List.of(
-                    new Known("timeline-healthy", Kind.TEXT_IS_COVERED, "'Fetch'"),
                     // In the middle of a change of the zoom level, cards and rows pass each other.
                     new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "broker-"),
                     new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "replica-"));

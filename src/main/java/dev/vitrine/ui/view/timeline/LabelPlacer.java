@@ -14,6 +14,9 @@ import java.util.List;
 final class LabelPlacer {
     private static final double GAP = 4;
 
+    /// The background of a label reaches this far to each side.
+    private static final double HALO = 2;
+
     /// Shorter labels are left out.
     private static final double WIDTH_MIN = 44;
 
@@ -40,7 +43,7 @@ final class LabelPlacer {
     ///
     /// @return whether any of it was placed
     boolean write(double x, double centreY, String text, TextStyle style, Ink ink) {
-        double right = Math.min(within.right(), x + drawing.width(text, style) + 1);
+        double right = Math.min(within.right(), x + drawing.width(text, style) + HALO);
         double top = centreY - style.height() / 2;
         if (x < within.x() || top < within.y() || top + style.height() > within.bottom()) {
             return false;
@@ -69,7 +72,8 @@ final class LabelPlacer {
         for (Written label : written) {
             double width = drawing.width(label.text, label.style);
             double height = label.style.height();
-            Box halo = new Box(label.x - 2, label.centreY - height / 2, width + 4, height);
+            Box halo =
+                    new Box(label.x - HALO, label.centreY - height / 2, width + 2 * HALO, height);
             drawing.add(new Shape.Plate(halo, 3, ground, null, 0, Shape.Dash.SOLID));
             drawing.label(label.x, label.centreY, label.text, label.style, label.ink, ground);
         }
