@@ -36,8 +36,10 @@ public final class Golden {
     public static void check(String name, BufferedImage got) throws IOException {
         assumeTrue(
                 OperatingSystem.current() == OperatingSystem.LINUX,
-                "the golden pictures have the letters of FreeType, which JavaFX uses only on"
-                        + " Linux");
+                "skipped the picture "
+                        + name
+                        + ": it has the letters of FreeType, which JavaFX uses only on Linux;"
+                        + " ExhibitsDataTest compares the drawings as data");
         Path golden = GOLDENS.resolve(name + ".png");
         if ("write".equals(System.getProperty("goldens"))) {
             Picture.write(got, golden);
