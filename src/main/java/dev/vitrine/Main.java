@@ -9,11 +9,13 @@ import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.recording.RecordingException;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.model.BuildInfo;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -53,6 +55,7 @@ import java.util.concurrent.Callable;
             Export.class,
             Simulate.class
         },
+        versionProvider = Main.Version.class,
         sortOptions = false)
 public final class Main implements Callable<Integer> {
     /// The lesson that is played when no window can open.
@@ -69,6 +72,10 @@ public final class Main implements Callable<Integer> {
             description = "Show this help.")
     @SuppressWarnings("unused")
     private boolean help;
+
+    @Option(names = "--version", versionHelp = true, description = "Show the version and commit.")
+    @SuppressWarnings("unused")
+    private boolean version;
 
     @Parameters(
             paramLabel = "FILE",
@@ -90,6 +97,13 @@ public final class Main implements Callable<Integer> {
     private boolean explores;
 
     @Spec private CommandSpec spec;
+
+    static final class Version implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"Vitrine " + BuildInfo.current().text()};
+        }
+    }
 
     private Main() {}
 

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.model.BuildInfo;
 import dev.vitrine.ui.model.Limits;
 import dev.vitrine.ui.theme.Styles;
 
@@ -38,21 +39,22 @@ public final class AboutSheet extends Sheet {
                                 "The brokers are Vitrine's own. They speak Kafka's protocol, and"
                                     + " tests compare them with Apache Kafka 4.4. The project is"
                                     + " not affiliated with the Apache Software Foundation."));
-        for (Label text : List.of(what, whose)) {
-            text.setWrapText(true);
-            text.setMinHeight(Region.USE_PREF_SIZE);
-        }
+        BuildInfo build = BuildInfo.current();
         Label versions =
                 PanelParts.live(
                         new Label(),
                         () ->
                                 say(
                                         "Vitrine %s · Kafka protocol %s · Java %s · JavaFX %s",
-                                        version(),
+                                        build.text(),
                                         Limits.KAFKA_VERSION,
                                         System.getProperty("java.version"),
                                         System.getProperty("javafx.version")));
         versions.getStyleClass().add(Styles.MUTED);
+        for (Label text : List.of(what, whose, versions)) {
+            text.setWrapText(true);
+            text.setMinHeight(Region.USE_PREF_SIZE);
+        }
         ToggleButton limits = new ToggleButton(say("Limits"));
         limits.setId("about-limits");
         GridPane table = table();
@@ -61,11 +63,6 @@ public final class AboutSheet extends Sheet {
         VBox content = new VBox(12, what, whose, versions, limits, table);
         content.setPrefWidth(WIDTH);
         return content;
-    }
-
-    private static String version() {
-        String version = AboutSheet.class.getPackage().getImplementationVersion();
-        return version == null ? say("(development build)") : version;
     }
 
     private static GridPane table() {
