@@ -11,7 +11,7 @@
   <description>A Kafka cluster behind glass: run it, break it, see why.</description>
 
   <properties>
-    <!-- A release sets it from its tag: -Drevision=0.2.0 -->
+    <!-- On a commit with a tag such as v0.2.0, the tag replaces a snapshot: see build.version. -->
     <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
@@ -27,6 +27,9 @@
     <format.only>src</format.only>
     <formatter.directory>${project.build.directory}/formatter</formatter.directory>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
+    <!-- What mvn -q compiles. Error Prone has not seen it, so it stays apart from target/classes. -->
+    <window.directory>${project.build.directory}/window</window.directory>
+    <window.greeting>Building Vitrine, then its window opens. The first time, downloading and compiling take a few minutes. Later starts take seconds.${line.separator}</window.greeting>
   </properties>
 
   <dependencies>
@@ -129,8 +132,31 @@
   </dependencies>
 
   <build>
-    <defaultGoal>process-classes exec:exec@window</defaultGoal>
+    <!-- With short names, Maven would download other plugins before it prints the greeting. -->
+    <defaultGoal>
+      org.apache.maven.plugins:maven-help-plugin:evaluate@greeting
+      validate
+      org.apache.maven.plugins:maven-antrun-plugin:run@window
+      org.apache.maven.plugins:maven-compiler-plugin:compile@window
+      org.codehaus.mojo:exec-maven-plugin:exec@window
+    </defaultGoal>
     <plugins>
+      <plugin>
+        <!-- It prints although Maven is quiet, and before Maven downloads the dependencies. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-help-plugin</artifactId>
+        <version>3.5.1</version>
+        <executions>
+          <execution>
+            <id>greeting</id>
+            <phase>none</phase>
+            <configuration>
+              <expression>window.greeting</expression>
+              <forceStdout>true</forceStdout>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- The toolchains plugin, next, finds the JDK. This says in a sentence what is wrong when
              there is none in the places where that plugin looks. -->
@@ -143,12 +169,16 @@
             <phase>validate</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <target>
+              <target xmlns:if="ant:if">
                 <condition property="jdk.missing" value="Vitrine needs a JDK 25 or newer and none was found: install one, for example Temurin 25 from https://adoptium.net, or set JAVA25_HOME to its folder.">
                   <not>
                     <or>
                       <javaversion atleast="25"/>
-                      <available file="${user.home}/.m2/toolchains.xml"/>
+                      <resourcecount when="greater" count="0">
+                        <fileset dir="${user.home}" erroronmissingdir="false" includes=".m2/toolchains.xml">
+                          <containsregexp expression="version>\s*(2[5-9]|[3-9][0-9])"/>
+                        </fileset>
+                      </resourcecount>
                       <resourcecount when="greater" count="0">
                         <restrict>
                           <union>
@@ -171,7 +201,73 @@
                     </or>
                   </not>
                 </condition>
-                <fail if="jdk.missing" message="${jdk.missing}"/>
+                <sequential if:set="jdk.missing">
+                  <mkdir dir="${project.build.directory}/stop"/>
+                  <javac srcdir="src/build" includes="StopMaven.java" destdir="${project.build.directory}/stop" includeantruntime="false" failonerror="false"/>
+                  <taskdef name="stop" classname="StopMaven" classpath="${project.build.directory}/stop" onerror="ignore"/>
+                  <!-- A Java without a compiler cannot make the task. Then Maven fails as usual. -->
+                  <fail message="${jdk.missing}">
+                    <condition><not><typefound name="stop"/></not></condition>
+                  </fail>
+                  <stop message="${jdk.missing}"/>
+                </sequential>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Sets build.version, and writes it and the commit where BuildInfo reads them. -->
+            <id>version</id>
+            <phase>validate</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target xmlns:if="ant:if">
+                <!-- A repository in a folder above can belong to another project. -->
+                <available property="git.present" file="${project.basedir}/.git"/>
+                <exec if:set="git.present" executable="git" failifexecutionfails="false" outputproperty="git.commit" errorproperty="git.error" resultproperty="git.status">
+                  <arg line="describe --always --abbrev=8 --exclude=* --dirty=-modified"/>
+                </exec>
+                <exec if:set="git.present" executable="git" failifexecutionfails="false" outputproperty="git.tag" errorproperty="git.error">
+                  <arg line="tag --points-at=HEAD --sort=-version:refname --list v[0-9]*"/>
+                </exec>
+                <condition property="build.commit" value="${git.commit}" else="">
+                  <equals arg1="${git.status}" arg2="0"/>
+                </condition>
+                <loadresource property="git.version" quiet="true">
+                  <string value="${git.tag}"/>
+                  <filterchain>
+                    <headfilter lines="1"/>
+                    <striplinebreaks/>
+                    <tokenfilter><containsregex pattern="^v(.+)" replace="\1"/></tokenfilter>
+                  </filterchain>
+                </loadresource>
+                <condition property="build.version" value="${git.version}" else="${project.version}">
+                  <and>
+                    <isset property="git.version"/>
+                    <contains string="${project.version}" substring="-SNAPSHOT"/>
+                  </and>
+                </condition>
+                <echo file="${project.build.outputDirectory}/dev/vitrine/build.properties" message="version=${build.version}${line.separator}commit=${build.commit}${line.separator}"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- mvn -q: the resources and the module path of the window. -->
+            <id>window</id>
+            <phase>none</phase>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <copy todir="${window.directory}" granularity="0">
+                  <fileset dir="src/main/resources"/>
+                  <fileset dir="${project.build.outputDirectory}" includes="dev/vitrine/build.properties"/>
+                </copy>
+                <pathconvert property="window.libraries">
+                  <restrict>
+                    <path refid="maven.runtime.classpath"/>
+                    <type xmlns="antlib:org.apache.tools.ant.types.resources.selectors" type="file"/>
+                  </restrict>
+                </pathconvert>
               </target>
             </configuration>
           </execution>
@@ -239,6 +335,21 @@
         </configuration>
         <executions>
           <execution>
+            <!-- mvn -q: without Error Prone, and on a JVM that is set up for a short run. -->
+            <id>window</id>
+            <phase>none</phase>
+            <configuration>
+              <outputDirectory>${window.directory}</outputDirectory>
+              <proc>none</proc>
+              <annotationProcessorPaths combine.self="override"/>
+              <compilerArgs combine.self="override">
+                <arg>-J-XX:+UseParallelGC</arg>
+                <arg>-J-Xms768m</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.self="override">
@@ -287,7 +398,7 @@
         <executions>
           <execution>
             <id>formatter</id>
-            <phase>initialize</phase>
+            <phase>${format.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${formatter.directory}</outputDirectory>
@@ -382,8 +493,7 @@
               <arguments>
                 <argument>@src/main/dist/vitrine.options</argument>
                 <argument>-Dvitrine.home=${project.basedir}</argument>
-                <argument>--module-path</argument>
-                <modulepath/>
+                <argument>--module-path=${window.directory}${path.separator}${window.libraries}</argument>
                 <argument>--module</argument>
                 <argument>dev.vitrine/dev.vitrine.Main</argument>
               </arguments>
@@ -482,7 +592,7 @@
             <goals><goal>single</goal></goals>
             <configuration>
               <descriptors><descriptor>src/main/dist/download.xml</descriptor></descriptors>
-              <finalName>vitrine-${project.version}</finalName>
+              <finalName>vitrine-${build.version}</finalName>
               <recompressZippedFiles>false</recompressZippedFiles>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
@@ -513,7 +623,7 @@
                   <arguments>
                     <argument>src/build/Installer.java</argument>
                     <argument>${project.build.directory}/vitrine</argument>
-                    <argument>${project.version}</argument>
+                    <argument>${build.version}</argument>
                   </arguments>
                 </configuration>
               </execution>
