@@ -369,10 +369,9 @@
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                <!-- The frame benchmark asks how much of a core a thread takes, and a test reads the
-                     texts in the sources. -->
-                <arg>--add-modules=java.management,jdk.compiler</arg>
-                <arg>--add-reads=dev.vitrine=java.management,jdk.compiler</arg>
+                <!-- A test reads the texts in the sources. -->
+                <arg>--add-modules=jdk.compiler</arg>
+                <arg>--add-reads=dev.vitrine=jdk.compiler</arg>
               </compilerArgs>
             </configuration>
           </execution>

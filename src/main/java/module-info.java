@@ -16,6 +16,7 @@ module dev.vitrine {
     requires org.controlsfx.controls;
     requires atlantafx.base;
     requires java.desktop;
+    requires java.management;
 
     opens dev.vitrine.controller to
             com.fasterxml.jackson.databind;

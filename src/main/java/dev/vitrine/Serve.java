@@ -142,7 +142,7 @@ final class Serve implements Callable<Integer> {
                         Cluster.start(
                                 Optional.ofNullable(data).map(config::withDataDir).orElse(config),
                                 hub);
-                Workload workload = new Workload(cluster::bootstrap, cluster.clock(), hub);
+                Workload workload = new Workload(cluster::bootstrap, cluster.clientClock(), hub);
                 Auditor auditor = recorder == null ? null : record(recorder, cluster, workload)) {
             cluster.notices().forEach(this::warn);
             for (String name : config.settingsWithoutEffect()) {

@@ -5,6 +5,7 @@ import dev.vitrine.broker.NodeConfig;
 import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
+import dev.vitrine.env.Clock;
 import dev.vitrine.env.StorageException;
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
@@ -52,6 +53,7 @@ public final class Cluster implements AutoCloseable {
     private final NodeFactory factory;
     private final DataFolder folder;
     private final DilatableClock clock;
+    private final TimeKeeper keeper;
     private final Network network = new Network();
     private final LogTap logTap = new LogTap();
     private final Readiness readiness = new Readiness();
@@ -64,6 +66,7 @@ public final class Cluster implements AutoCloseable {
 
     private Cluster(ClusterConfig config, EventHub hub, NodeFactory factory, LongSupplier dateMs) {
         this.clock = new DilatableClock(dateMs, System::nanoTime);
+        this.keeper = new TimeKeeper(clock);
         this.injector = new Injector(this, members, network, clock, this::emit);
         this.stepper = new Stepper(members, clock);
         this.config = config;
@@ -113,6 +116,7 @@ public final class Cluster implements AutoCloseable {
 
     private synchronized void startAll() {
         Runtime.getRuntime().addShutdownHook(atExit);
+        keeper.start();
         List<Role> roles = folder.roles();
         for (int nodeId = 1; nodeId <= roles.size(); nodeId++) {
             members.put(nodeId, member(nodeId, roles.get(nodeId - 1)));
@@ -183,6 +187,7 @@ public final class Cluster implements AutoCloseable {
                         listeners,
                         member.storage,
                         clock,
+                        keeper,
                         member.skewMs,
                         this::emit);
         member.run = run;
@@ -281,6 +286,17 @@ public final class Cluster implements AutoCloseable {
     /// The nodes' time.
     public DilatableClock clock() {
         return clock;
+    }
+
+    /// The same time for Kafka's clients in this process. It waits for each
+    /// [org.apache.kafka.common.utils.internals.KafkaThread] that reads it.
+    public Clock clientClock() {
+        return keeper.clients();
+    }
+
+    /// Whether the computer is so busy that the time is noticeably slower than it should be.
+    public boolean isLagging() {
+        return keeper.isLagging();
     }
 
     /// What a node's own log of a partition holds, committed or not: at most `recordsMax` records,
@@ -490,7 +506,7 @@ public final class Cluster implements AutoCloseable {
 
     private static void awaitEnd(int node, LiveNode run, long msMax) {
         try {
-            run.ended().get(msMax, TimeUnit.MILLISECONDS);
+            TimeLimit.get(run.ended(), msMax);
         } catch (TimeoutException | ExecutionException e) {
             throw new ClusterException("node " + node + " did not end within " + msMax + " ms", e);
         } catch (InterruptedException e) {
@@ -525,6 +541,7 @@ public final class Cluster implements AutoCloseable {
             }
             member.ports.free();
         }
+        keeper.close();
         network.closeKept();
         folder.close();
         try {

@@ -7,13 +7,19 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
-/// The time of one cluster. It can run slower than real time, or pause; it never goes back. The
-/// dates that it gives to clients are the machine's ([OutsideClock]).
+/// The time of one cluster. It can run slower than real time, or pause; it never goes back. It
+/// waits for threads that get no processor ([TimeKeeper]). The dates that it gives to clients are
+/// the machine's ([OutsideClock]).
 ///
 /// It may be read and set from any thread. A change takes effect at once: threads that wait for a
 /// deadline wake up and compute it again.
 public final class DilatableClock implements Clock {
     private static final long NANOS_PER_MS = 1_000_000;
+
+    private static final long NO_LIMIT = Long.MAX_VALUE;
+
+    /// While the time waits, a thread looks at it again after this long at the earliest.
+    private static final long WAITING_LOOK_NANOS = 5 * NANOS_PER_MS;
 
     private final LongSupplier nanoTime;
     private final OutsideClock outside;
@@ -22,10 +28,23 @@ public final class DilatableClock implements Clock {
     private final List<DateListener> dateListeners = new CopyOnWriteArrayList<>();
     private volatile Pace pace;
 
+    /// How long the time has waited at its limits, in real time.
+    private volatile long waitedNanos;
+
+    /// The part of [#waitedNanos] that the dates do not reflect yet.
+    private long undatedNanos;
+
+    private boolean waitsForNobody;
+
     /// From `realNanos` on, when the cluster's time was `engineNanos`, the time runs at 1/slowdown
-    /// of real time, or is paused.
-    private record Pace(long engineNanos, long realNanos, int slowdown, boolean paused) {
+    /// of real time, or is paused. It waits at `limitNanos`.
+    private record Pace(
+            long engineNanos, long realNanos, int slowdown, boolean paused, long limitNanos) {
         long engineNanosAt(long now) {
+            return Math.min(limitNanos, unlimitedAt(now));
+        }
+
+        long unlimitedAt(long now) {
             return paused ? engineNanos : engineNanos + (now - realNanos) / slowdown;
         }
     }
@@ -36,7 +55,13 @@ public final class DilatableClock implements Clock {
     /// @param nanoTime a clock that never jumps
     DilatableClock(LongSupplier dateMs, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.pace = new Pace(dateMs.getAsLong() * NANOS_PER_MS, nanoTime.getAsLong(), 1, false);
+        this.pace =
+                new Pace(
+                        dateMs.getAsLong() * NANOS_PER_MS,
+                        nanoTime.getAsLong(),
+                        1,
+                        false,
+                        NO_LIMIT);
         this.outside =
                 new OutsideClock(
                         dateMs, nanoTime, nanos -> pace.engineNanosAt(nanos) / NANOS_PER_MS);
@@ -69,14 +94,64 @@ public final class DilatableClock implements Clock {
             return Long.MAX_VALUE;
         }
         Pace current = pace;
-        long missing = deadlineMs * NANOS_PER_MS - current.engineNanosAt(nanoTime.getAsLong());
+        long nowNanos = current.engineNanosAt(nanoTime.getAsLong());
+        long missing = deadlineMs * NANOS_PER_MS - nowNanos;
         if (missing <= 0) {
             return 0;
         }
         if (current.paused || missing > Long.MAX_VALUE / current.slowdown) {
             return Long.MAX_VALUE;
         }
-        return missing * current.slowdown;
+        return Math.max(
+                missing * current.slowdown,
+                nowNanos == current.limitNanos ? WAITING_LOOK_NANOS : 0);
+    }
+
+    /// Lets the time run until `limitMs`, where it waits for a later limit. It does not catch up
+    /// afterwards. An earlier limit than the last one has no effect.
+    synchronized void waitAt(long limitMs) {
+        if (waitsForNobody) {
+            return;
+        }
+        long limitNanos = limitMs * NANOS_PER_MS;
+        if (pace.limitNanos == NO_LIMIT) {
+            limit(Math.max(limitNanos, pace.engineNanosAt(nanoTime.getAsLong())));
+        } else if (limitNanos > pace.limitNanos) {
+            limit(limitNanos);
+        }
+    }
+
+    /// Removes the limit for good.
+    synchronized void stopWaiting() {
+        waitsForNobody = true;
+        limit(NO_LIMIT);
+    }
+
+    private void limit(long limitNanos) {
+        Pace old = pace;
+        long now = nanoTime.getAsLong();
+        long waited = (old.unlimitedAt(now) - old.engineNanosAt(now)) * old.slowdown;
+        if (waited == 0) {
+            pace = new Pace(old.engineNanos, old.realNanos, old.slowdown, old.paused, limitNanos);
+            return;
+        }
+        waitedNanos += waited;
+        undatedNanos += waited;
+        // There are too many short waits to remember each of them.
+        boolean isDated = undatedNanos >= OutsideClock.JUMP_MS_MIN * NANOS_PER_MS;
+        if (isDated) {
+            undatedNanos = 0;
+            outside.stood(waited / NANOS_PER_MS);
+        }
+        pace = new Pace(old.limitNanos, now, old.slowdown, old.paused, limitNanos);
+        if (isDated) {
+            emitDate();
+        }
+    }
+
+    /// How long the time has waited since its start, in real time.
+    long waitedNanos() {
+        return waitedNanos;
     }
 
     /// Pauses the time.
@@ -166,7 +241,8 @@ public final class DilatableClock implements Clock {
             outside.bend();
         }
         long now = nanoTime.getAsLong();
-        pace = new Pace(pace.engineNanosAt(now) + skippedNanos, now, slowdown, paused);
+        long limitNanos = pace.limitNanos == NO_LIMIT ? NO_LIMIT : pace.limitNanos + skippedNanos;
+        pace = new Pace(pace.engineNanosAt(now) + skippedNanos, now, slowdown, paused, limitNanos);
         if (!stands) {
             outside.bend();
         }

@@ -19,7 +19,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -35,7 +34,8 @@ import java.util.function.Function;
 ///
 /// The thread repeats one cycle: it waits, reads the clock, gives the node its inputs, asks it for
 /// its next deadline and writes what it sent. While the cluster's time is paused it only receives.
-/// Other threads use [#kill] and commands, which run between two inputs.
+/// It checks in with the [TimeKeeper] in each cycle, unless a fault has paused it. Other threads
+/// use [#kill] and commands, which run between two inputs.
 final class LiveNode {
     private static final Logger LOG = LoggerFactory.getLogger(LiveNode.class);
 
@@ -51,6 +51,7 @@ final class LiveNode {
     private final FileStorage storage;
     private final NodeClock clock;
     private final DilatableClock pace;
+    private final TimeKeeper.Worker worker;
     private final NioTransport transport;
     private final Consumer<Event> events;
     private final Thread thread;
@@ -76,6 +77,7 @@ final class LiveNode {
             Ports.Listeners listeners,
             FileStorage storage,
             DilatableClock pace,
+            TimeKeeper keeper,
             long skewMs,
             Consumer<Event> events) {
         this.config = config;
@@ -96,6 +98,7 @@ final class LiveNode {
                         this.events);
         this.thread = new Thread(this::run, "node-" + config.nodeId());
         thread.setDaemon(true);
+        this.worker = keeper.new Worker(thread.getName());
     }
 
     private Event inClusterTime(Event event) {
@@ -107,6 +110,7 @@ final class LiveNode {
     }
 
     void start() {
+        worker.checkIn();
         thread.start();
     }
 
@@ -288,7 +292,7 @@ final class LiveNode {
     /// @throws ClusterException with one sentence when the node refuses, or does not answer in time
     static <T> T answer(CompletableFuture<T> asked) {
         try {
-            return asked.get(ANSWER_MS_MAX, TimeUnit.MILLISECONDS);
+            return TimeLimit.get(asked, ANSWER_MS_MAX);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ClusterException refused
                     ? refused
@@ -366,10 +370,13 @@ final class LiveNode {
     }
 
     private void dutyCycle(Node node) throws IOException {
-        transport.select(isBusy() ? busyUntilMs : deadlineMs, isBusy());
+        transport.select(isBusy() ? busyUntilMs : deadlineMs, isBusy(), worker.nanosToCheckIn());
+        worker.checkIn();
         runCommands(node);
         while (state == State.PAUSED && ending == null) {
+            worker.leave();
             LockSupport.park(this);
+            worker.checkIn();
             runCommands(node);
             clock.tick();
         }
@@ -453,6 +460,7 @@ final class LiveNode {
             told = told.isEmpty() ? String.valueOf(e.getMessage()) : told;
         } finally {
             ports.hold();
+            worker.leave();
             state = State.DOWN;
             clock.tick();
             events.accept(new Event.NodeEnded(config.nodeId(), clock.nowMs(), how, told));

@@ -210,8 +210,9 @@ final class NioTransport implements Transport {
     /// and reads what has arrived. While the time is paused, nothing else happens.
     ///
     /// @param isBusy whether the node neither handles nor sends anything until then
-    void select(long deadlineMs, boolean isBusy) throws IOException {
-        selectWithin(waitMs(deadlineMs, isBusy));
+    /// @param nanosMax the longest wait while the time runs
+    void select(long deadlineMs, boolean isBusy, long nanosMax) throws IOException {
+        selectWithin(waitMs(deadlineMs, isBusy, nanosMax));
     }
 
     /// Reads what has arrived, without waiting.
@@ -244,7 +245,7 @@ final class NioTransport implements Transport {
         }
     }
 
-    private long waitMs(long deadlineMs, boolean isBusy) {
+    private long waitMs(long deadlineMs, boolean isBusy, long nanosMax) {
         if (pace.isPaused()) {
             return SELECT_MS_MAX;
         }
@@ -254,7 +255,7 @@ final class NioTransport implements Transport {
         // A node whose next deadline is now gets a pause of 1 ms.
         long nextMs = Math.min(deadlineMs, Math.min(nextSweepMs, gates.nextDueMs()));
         long nanos = clock.nanosUntil(Math.max(nextMs, clock.nowMs() + 1));
-        nanos = Math.min(nanos, acceptors.nanosToPause());
+        nanos = Math.min(nanos, Math.min(nanosMax, acceptors.nanosToPause()));
         return nanos == Long.MAX_VALUE
                 ? SELECT_MS_MAX
                 : Math.min(SELECT_MS_MAX, (nanos + 999_999) / 1_000_000);

@@ -74,6 +74,12 @@ final class OutsideClock {
         history = history.through(last.timeMs, last.dateMs);
     }
 
+    /// Must be called just before the cluster's time goes on after it has waited.
+    synchronized void stood(long ms) {
+        read();
+        history = history.through(last.timeMs, last.dateMs - ms).through(last.timeMs, last.dateMs);
+    }
+
     /// The cluster's time at a date.
     synchronized long timeOf(long date) {
         return history.timeOf(date, last.timeMs, last.dateMs);

@@ -96,15 +96,14 @@ final class Readiness {
     /// @return what is missing then, or when the time is up, in one sentence; empty when the
     ///   cluster is ready
     Optional<String> await(Duration atMost) throws InterruptedException {
-        long endNanos = System.nanoTime() + atMost.toNanos();
+        TimeLimit limit = new TimeLimit(atMost);
         synchronized (lock) {
             Optional<String> missing = missing();
             while (missing.isPresent()) {
-                long leftMs = (endNanos - System.nanoTime() + 999_999) / 1_000_000;
-                if (leftMs <= 0 || (running.isEmpty() && !failures.isEmpty())) {
+                if (limit.isOver() || (running.isEmpty() && !failures.isEmpty())) {
                     return missing;
                 }
-                lock.wait(leftMs);
+                lock.wait(limit.waitMs());
                 missing = missing();
             }
             return missing;
@@ -116,16 +115,15 @@ final class Readiness {
     ///
     /// @return false when the time is up
     boolean awaitApplied(Duration atMost) throws InterruptedException {
-        long endNanos = System.nanoTime() + atMost.toNanos();
+        TimeLimit limit = new TimeLimit(atMost);
         synchronized (lock) {
             long last = applied.values().stream().mapToLong(Long::longValue).max().orElse(-1);
             while (running.stream()
                     .anyMatch(node -> !hasApplied(node, last) && !isFenced(node, last))) {
-                long leftMs = (endNanos - System.nanoTime() + 999_999) / 1_000_000;
-                if (leftMs <= 0) {
+                if (limit.isOver()) {
                     return false;
                 }
-                lock.wait(leftMs);
+                lock.wait(limit.waitMs());
             }
             return true;
         }

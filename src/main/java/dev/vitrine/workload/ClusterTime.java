@@ -4,6 +4,7 @@ import dev.vitrine.env.Clock;
 
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.KafkaThread;
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,15 @@ final class ClusterTime implements Time {
 
     ClusterTime(Clock clock) {
         this.clock = clock;
+    }
+
+    /// A thread for a client's own work. The cluster's time waits for it as for the threads that
+    /// Kafka's clients start.
+    static Thread newThread(String name, Runnable work) {
+        Thread thread = KafkaThread.daemon(name, work);
+        // Kafka's handler would report a bug to Kafka's log, which is off.
+        thread.setUncaughtExceptionHandler(null);
+        return thread;
     }
 
     /// From now on, time passes as on the system's clock.

@@ -127,8 +127,7 @@ public final class LessonConsumer {
                 plan.output().topic().isEmpty()
                         ? null
                         : new PipelineOutput(plan, bootstrap, run, ledger, clock, events);
-        this.thread = new Thread(this::run, "consumer-" + plan.name());
-        thread.setDaemon(true);
+        this.thread = ClusterTime.newThread("consumer-" + plan.name(), this::run);
     }
 
     void start() {

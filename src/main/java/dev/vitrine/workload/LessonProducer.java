@@ -132,8 +132,7 @@ public final class LessonProducer {
             throw ClientSettings.rejected("producer", plan.name(), e);
         }
         this.transactions = new ProducerTransactions(plan, kafka, ledger, this::wake);
-        this.thread = new Thread(this::run, "producer-" + plan.name());
-        thread.setDaemon(true);
+        this.thread = ClusterTime.newThread("producer-" + plan.name(), this::run);
     }
 
     void start() {

@@ -126,7 +126,7 @@ public final class LiveCluster implements AutoCloseable {
 
     /// The lesson's own clients, whose events are heard too.
     public Workload workload() {
-        return new Workload(cluster::bootstrap, cluster.clock(), hub);
+        return new Workload(cluster::bootstrap, cluster.clientClock(), hub);
     }
 
     private Map<String, Object> client(Object... more) {

@@ -40,6 +40,45 @@ class DilatableClockTest {
     }
 
     @Test
+    void timeWaitsAtItsLimitAndDoesNotCatchUp() {
+        clock.waitAt(5_080);
+        pass(20_000);
+        assertThat(clock.nowMs()).isEqualTo(5_080);
+        clock.waitAt(5_160);
+        assertThat(clock.nowMs()).isEqualTo(5_080);
+        pass(10);
+        assertThat(clock.nowMs()).isEqualTo(5_090);
+        assertThat(clock.waitedNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(19_920));
+    }
+
+    @Test
+    void anEarlierLimitDoesNotTurnTheTimeBack() {
+        clock.waitAt(5_080);
+        pass(50);
+        clock.waitAt(5_020);
+        assertThat(clock.nowMs()).isEqualTo(5_050);
+    }
+
+    @Test
+    void aStepForwardIsNotLimited() {
+        clock.waitAt(5_080);
+        clock.advance(3_600_000);
+        assertThat(clock.nowMs()).isEqualTo(3_605_000);
+    }
+
+    @Test
+    void aRecordGetsNoOlderWhileTheTimeWaits() {
+        AtomicLong nanos = new AtomicLong();
+        DilatableClock dated =
+                new DilatableClock(() -> 5_000 + nanos.get() / 1_000_000, nanos::get);
+        dated.waitAt(5_080);
+        nanos.set(TimeUnit.SECONDS.toNanos(20));
+        dated.waitAt(5_160);
+        assertThat(dated.ageMs(5_050)).isEqualTo(30);
+        assertThat(dated.ageMs(15_000)).isZero();
+    }
+
+    @Test
     void slowTimeMakesWaitsLonger() {
         clock.setSlowdown(1_000);
         assertThat(clock.nanosUntil(5_001)).isEqualTo(1_000_000_000);

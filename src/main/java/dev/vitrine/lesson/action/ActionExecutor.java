@@ -11,6 +11,7 @@ import dev.vitrine.lesson.json.Json;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.live.TimeLimit;
 import dev.vitrine.workload.Administrator;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ProducerPlan;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -265,7 +265,7 @@ public final class ActionExecutor {
             return;
         }
         try {
-            cluster.stop(broker).get(STOP_MS_MAX, TimeUnit.MILLISECONDS);
+            TimeLimit.get(cluster.stop(broker), STOP_MS_MAX);
         } catch (ExecutionException | TimeoutException e) {
             throw new ClusterException("broker " + broker + " did not stop", e);
         } catch (InterruptedException e) {

@@ -10,6 +10,7 @@ import dev.vitrine.lesson.action.ActionExecutor;
 import dev.vitrine.lesson.player.ActionEffects.Effect;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.live.TimeLimit;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.workload.NewOffsets;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
@@ -185,7 +185,7 @@ final class ActionRunner {
     private static void await(String words, CompletableFuture<Void> effect)
             throws InterruptedException {
         try {
-            effect.get(EFFECT_MS_MAX, TimeUnit.MILLISECONDS);
+            TimeLimit.get(effect, EFFECT_MS_MAX);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new LessonFailedException("\"" + words + "\" failed: " + cause.getMessage());
