@@ -22,6 +22,7 @@ import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.AddPopovers;
+import dev.vitrine.ui.panel.BusyNotice;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.FaultForms;
 import dev.vitrine.ui.panel.InspectorPanel;
@@ -76,6 +77,7 @@ final class VitrineWindow implements AutoCloseable {
     /// The topic in client commands while there is none.
     private static final String FIRST_TOPIC = "orders";
 
+    private final BusyNotice busy = new BusyNotice();
     private final StartOptions options;
     private final WindowPreferences preferences;
     private final WindowModel model = new WindowModel();
@@ -226,6 +228,8 @@ final class VitrineWindow implements AutoCloseable {
     private void frame(long frameMs) {
         model.frame(frameMs);
         stage.frame(frameMs);
+        Session running = session();
+        busy.setVisible(running != null && running.cluster().isLagging());
         drawer.view().frame(frameMs);
         lessonLayout.frame(frameMs);
     }
@@ -311,6 +315,7 @@ final class VitrineWindow implements AutoCloseable {
                     }
                 });
         regions.root().getChildren().addAll(panelsGlossary, lessonLayout.view());
+        regions.root().getChildren().add(busy);
         regions.root().getChildren().addAll(overlays.nodes());
         regions.root().getChildren().add(lecture.cover());
         stage.setId("stage");

@@ -1,0 +1,22 @@
+package dev.vitrine.ui.panel;
+
+import static dev.vitrine.text.Texts.say;
+
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.StackPane;
+
+/// Says why the cluster is slow. It lies over the upper edge of the window, and clicks pass through
+/// it.
+public final class BusyNotice extends Label {
+    public BusyNotice() {
+        super(say("Your computer is busy, so the cluster runs slower."));
+        setId("busy-notice");
+        getStyleClass().addAll("v-chip", "v-warning");
+        setMouseTransparent(true);
+        setVisible(false);
+        StackPane.setAlignment(this, Pos.TOP_CENTER);
+        StackPane.setMargin(this, new Insets(44, 0, 0, 0));
+    }
+}
