@@ -43,7 +43,8 @@ import java.util.concurrent.Future;
         name = "rehearse",
         description =
                 "Play lessons many times without a window, and report how often all facts of each"
-                        + " one held. Exits with code 1 if a fact did not hold.",
+                    + " one held, and elections and lost sessions that the lesson did not cause."
+                    + " Exits with code 1 if a fact did not hold.",
         sortOptions = false)
 final class Rehearse implements Callable<Integer> {
     private static final int TIMES_MAX = 1_000;
@@ -204,6 +205,7 @@ final class Rehearse implements Callable<Integer> {
         if (!outcome.broken().isEmpty()) {
             sentences.add("The lesson stopped: " + outcome.broken());
         }
+        outcome.uncaused().forEach(what -> sentences.add("Not caused by the lesson: " + what));
         return sentences;
     }
 }

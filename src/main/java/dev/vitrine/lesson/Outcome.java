@@ -8,6 +8,7 @@ import java.util.Map;
 /// @param facts in the order in which they were computed; those that were not reached do not hold
 /// @param answers the right answer of each question as text, by the number of its step
 /// @param broken why the lesson stopped early, as a clause; empty if it was played to the end
+/// @param uncaused elections and lost sessions that the lesson did not cause, as clauses
 /// @param tookMs how long it took, in the cluster's time
 public record Outcome(
         String lesson,
@@ -15,6 +16,7 @@ public record Outcome(
         List<FactResult> facts,
         Map<String, String> answers,
         String broken,
+        List<String> uncaused,
         long tookMs) {
     /// Whether the lesson was played to the end and every fact holds.
     public boolean passed() {

@@ -29,10 +29,8 @@ import java.util.stream.Stream;
 final class LessonsTest {
     private static final Path SCENARIOS = Path.of("scenarios");
 
-    /// Lessons run in real time. More clusters than this are too slow on a machine with two cores:
-    /// brokers then lose their sessions, which no lesson expects. A second test process can play
-    /// lessons at the same time.
-    private static final int AT_ONCE = 2;
+    /// Lessons mostly wait. When they need more processors than there are, their time waits too.
+    private static final int AT_ONCE = 6;
 
     private static final boolean IS_WHOLE = System.getProperty("lessons", "").isEmpty();
 
@@ -83,6 +81,7 @@ final class LessonsTest {
         Outcome played = outcome.get();
         assertThat(played.broken()).isEmpty();
         assertThat(played.wrong()).isEmpty();
+        assertThat(played.uncaused()).isEmpty();
         assertThat(played.facts()).hasSameSizeAs(lesson.facts());
     }
 

@@ -9,12 +9,14 @@ import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.TimeLimit;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.workload.Workload;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,10 @@ final class ClusterObserver implements AutoCloseable {
     /// The state after all events before the call.
     Snapshot now() {
         return feed.now();
+    }
+
+    List<String> uncausedFailures() {
+        return feed.uncausedFailures();
     }
 
     /// Gives names to the values that are known now, for the texts of a step.
@@ -168,7 +174,7 @@ final class ClusterObserver implements AutoCloseable {
     /// The time limit of a wait.
     private final class Deadline {
         private final long untilMs;
-        private long ranAtNanos = System.nanoTime();
+        private TimeLimit paused = new TimeLimit(Duration.ofMillis(PAUSED_MS_MAX));
 
         Deadline(long withinMs) {
             this.untilMs = cluster.clock().nowMs() + withinMs;
@@ -176,11 +182,9 @@ final class ClusterObserver implements AutoCloseable {
 
         boolean isOver() {
             if (!cluster.clock().isPaused() || audience.isPerson()) {
-                ranAtNanos = System.nanoTime();
+                paused = new TimeLimit(Duration.ofMillis(PAUSED_MS_MAX));
             }
-            return cluster.clock().nowMs() >= untilMs
-                    || System.nanoTime() - ranAtNanos
-                            > TimeUnit.MILLISECONDS.toNanos(PAUSED_MS_MAX);
+            return cluster.clock().nowMs() >= untilMs || paused.isOver();
         }
     }
 

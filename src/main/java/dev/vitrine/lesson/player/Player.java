@@ -82,7 +82,7 @@ public final class Player implements AutoCloseable {
         this.lesson = lesson;
         this.timings = timings;
         this.cluster = cluster;
-        this.workload = new Workload(cluster::bootstrap, cluster.clock(), cluster.hub());
+        this.workload = new Workload(cluster::bootstrap, cluster.clientClock(), cluster.hub());
         this.executor = new ActionExecutor(cluster, workload, timings);
         this.observer = new ClusterObserver(feed, cluster, workload);
         ActionLog actionLog = executor.actionLog();
@@ -223,6 +223,7 @@ public final class Player implements AutoCloseable {
                         List.copyOf(results),
                         new TreeMap<>(answers),
                         broken,
+                        observer.uncausedFailures(),
                         cluster.clock().nowMs() - beganMs);
         audience.onEnd(outcome);
         return outcome;

@@ -28,6 +28,7 @@ public final class SnapshotFeed implements AutoCloseable {
     private final Projector projector = new Projector();
 
     private final List<Consumer<Snapshot>> listeners = new ArrayList<>();
+    private final UncausedFailures uncaused = new UncausedFailures();
     private boolean closed;
 
     public SnapshotFeed(EventHub hub) {
@@ -57,6 +58,7 @@ public final class SnapshotFeed implements AutoCloseable {
         int count =
                 events.drain(event -> {
                     projector.apply(event);
+                    uncaused.accept(event);
                     if (!listeners.isEmpty() && !isTraffic(event)) {
                         Snapshot now = projector.snapshot();
                         listeners.forEach(listener -> listener.accept(now));
@@ -81,6 +83,14 @@ public final class SnapshotFeed implements AutoCloseable {
                 throw new LessonFailedException("too many events came at once, and some were lost");
             }
             return projector.snapshot();
+        }
+    }
+
+    /// See [UncausedFailures].
+    List<String> uncausedFailures() {
+        synchronized (lock) {
+            drain();
+            return uncaused.found();
         }
     }
 
