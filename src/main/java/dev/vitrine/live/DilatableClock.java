@@ -29,7 +29,7 @@ public final class DilatableClock implements Clock {
     private volatile Pace pace;
 
     /// How long the time has waited at its limits, in real time.
-    private volatile long waitedNanos;
+    private long waitedNanos;
 
     /// The part of [#waitedNanos] that the dates do not reflect yet.
     private long undatedNanos;
@@ -150,7 +150,7 @@ public final class DilatableClock implements Clock {
     }
 
     /// How long the time has waited since its start, in real time.
-    long waitedNanos() {
+    synchronized long waitedNanos() {
         return waitedNanos;
     }
 

@@ -108,6 +108,10 @@ class Toy implements Node {
 
     @Override
     public long onTime() {
+        if (env.clock().nowMs() >= deadlineMs) {
+            note("due at " + deadlineMs);
+            deadlineMs = NEVER;
+        }
         return deadlineMs;
     }
 

@@ -30,10 +30,9 @@ class WaitingTimeTest extends WithToys {
     /// Waits until a timer of a node has run for [#LONG_MS].
     private static void awaitTimer(Cluster of, Toy.Box toys, int node) throws Exception {
         long dueMs = of.clock().nowMs() + LONG_MS;
-        toys.get(node);
-        while (LiveNode.answer(of.running(node).ask(_ -> of.clock().nowMs())) < dueMs) {
-            Thread.yield();
-        }
+        Toy toy = toys.get(node);
+        LiveNode.answer(of.running(node).ask(_ -> toy.deadlineMs = dueMs));
+        toy.awaitNote("due at " + dueMs);
     }
 
     @Test
