@@ -62,7 +62,7 @@ public final class AboutSheet extends Sheet {
         table.managedProperty().bind(limits.selectedProperty());
         VBox content =
                 new VBox(12, what, whose, versions, limits, table) {
-                    /// A scroll pane asks without a width, and would get one line for each text.
+                    // A scroll pane asks without a width, and would get one line for each text.
                     @Override
                     protected double computePrefHeight(double width) {
                         return super.computePrefHeight(width < 0 ? WIDTH : width);
