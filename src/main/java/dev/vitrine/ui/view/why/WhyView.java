@@ -1,5 +1,6 @@
 package dev.vitrine.ui.view.why;
 
+import java.util.Locale;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.cause.CauseChain;
@@ -61,6 +62,7 @@ public final class WhyView implements View {
     private List<WaitLine> waits = List.of();
 
     private @Nullable Snapshot waitsOf;
+    private @Nullable Locale waitsIn;
 
     /// The last links of chains that have earlier causes, by their ids.
     private final Map<String, ClusterChange> longer = new HashMap<>();
@@ -191,10 +193,11 @@ public final class WhyView implements View {
         Subject subject = asked;
         if (subject == null || line != null || askedSeq >= 0) {
             waits = List.of();
-        } else if (waits.isEmpty() || snapshot != waitsOf) {
+        } else if (waits.isEmpty() || snapshot != waitsOf || !Texts.locale().equals(waitsIn)) {
             waits = WaitLine.of(snapshot, subject);
         }
         waitsOf = snapshot;
+        waitsIn = Texts.locale();
     }
 
     /// Below the reasons of a wait, the last change would read like one of them. Only an error that
