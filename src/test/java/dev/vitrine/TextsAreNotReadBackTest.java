@@ -62,7 +62,6 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "projection.snapshot.Snapshot",
                             "Kafka's name of an error, and the value of acks"),
-                    Map.entry("projection.snapshot.TopicsFold", "the prefix of internal topics"),
                     Map.entry("ui.model.ActivityLines", "what a person searches for"),
                     Map.entry("ui.model.Assignors", "the choice in a form"),
                     Map.entry("ui.model.Catalogue", "what a person searches for"),
@@ -77,6 +76,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.stage.ClientCards", "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.ProducerSummary", "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.Pulsing", "states of drawn elements"),
+                    Map.entry("ui.stage.RecordMeasures", "a producer's keys, to measure them"),
                     Map.entry(
                             "ui.stage.RecordText",
                             "the key and value of a record, to shorten them"),

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.view.why;
 
-import java.util.Locale;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.cause.CauseChain;
@@ -30,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /// Says why the selection waits, from the present state ([Waits]). If it does not wait, explains
@@ -95,10 +95,11 @@ public final class WhyView implements View {
         }
         StringBuilder words = new StringBuilder(say("Why?"));
         for (WaitLine each : waits) {
-            words.append(' ').append(each.text()).append(each.text().endsWith(".") ? "" : ".");
+            words.append('\n').append(each.text());
         }
         for (Chain each : now == null ? List.<Chain>of() : chains(now)) {
-            String before = each.first.isEmpty() ? " " : say(" And because ");
+            String before =
+                    each.first.isEmpty() ? (waits.isEmpty() ? " " : "\n") : say(" And because ");
             for (ClusterChange link : each.links) {
                 words.append(before).append(sentence(link)).append('.');
                 before = say(" Because ");
