@@ -2,7 +2,8 @@ package dev.vitrine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.clients.LiveCluster;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.ClusterConfig;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -202,7 +203,7 @@ class BadInputTest {
     @Test
     void dataThatAnotherProcessUsesIsRejected() throws Exception {
         Path data = folder.resolve("data");
-        try (LiveCluster _ = LiveCluster.of(1, data)) {
+        try (Cluster _ = Cluster.start(ClusterConfig.ofBrokers(1).withDataDir(data))) {
             String[] serve = {"serve", "--port", "0", "--data", data.toString()};
             isRefused("the data in " + data + " is in use by another cluster", serve);
             try (Served other = new Served(folder, "--data", data.toString())) {
