@@ -102,7 +102,7 @@ final class ClassicMembersOfConsumerGroup {
                         downgrade.run();
                         return;
                     }
-                    group.topicsSeen(topicsSeen);
+                    group.topicsSeen(topicsSeen, catalog.version());
                     groups.timers.restartSession(shard, request.groupId(), member);
                     groups.timers.expectSync(shard, request.groupId(), member);
                 });

@@ -261,8 +261,11 @@ final class ConsumerGroup implements Group {
         topicsChanged = version;
     }
 
-    void topicsSeen(long version) {
+    /// A write is committed that was decided with the topics of `version`. A change since then was
+    /// not reported to this group if that write created it, or subscribed it to the topic.
+    void topicsSeen(long version, long currentVersion) {
         topicsSeen = version;
+        topicsChanged = currentVersion;
     }
 
     /// Call this when the partition has a new leader, or when the group was deleted or converted.

@@ -112,7 +112,7 @@ final class ConsumerGroups {
                     migration.complete(shard, groupId);
                     ConsumerGroup now = shard.consumer(groupId);
                     if (now != null) {
-                        now.topicsSeen(topicsSeen);
+                        now.topicsSeen(topicsSeen, catalog.version());
                     }
                     timers.restartSession(shard, groupId, member);
                     if (update.reconciled()) {
@@ -391,7 +391,7 @@ final class ConsumerGroups {
                 () -> {
                     ConsumerGroup now = shard.consumer(groupId);
                     if (now != null) {
-                        now.topicsSeen(topicsSeen);
+                        now.topicsSeen(topicsSeen, catalog.version());
                     }
                 });
     }

@@ -46,6 +46,21 @@ final class SubscribedTopicsTest {
     }
 
     @Test
+    void topicThatChangesWhileTheFirstJoinIsWrittenIsAssigned() {
+        ConsumerClient consumer = new ConsumerClient(fixture, "g", "a", null);
+        fixture.hold();
+        var joined = fixture.send(consumer.joinRequest());
+        fixture.topics.put("orders", 6);
+        changed("orders");
+        fixture.commit();
+        consumer.accept(joined.get());
+        fixture.advance(ASSIGNMENT_INTERVAL_MS);
+        consumer.reconcile();
+
+        assertThat(consumer.partitions()).containsExactly(0, 1, 2, 3, 4, 5);
+    }
+
+    @Test
     void topicChangeIsReportedBeforeTheNewGroupEpoch() {
         ConsumerClient consumer = stableConsumer();
         fixture.topics.put("orders", 6);

@@ -93,8 +93,9 @@ final class SimulationTest {
     /// - 3037: only the marker of a producer is left in a log.
     /// - 7000637: a producer reaches a leader that was replaced and does not know it.
     /// - 9102889, 9103798: a node fails while it deletes old records.
+    /// - 9502343: topics are created while the first join of a group is written.
     @ParameterizedTest
-    @ValueSource(longs = {228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798})
+    @ValueSource(longs = {228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343})
     void aSeedThatFailedOncePasses(long seed) {
         assertThat(Simulation.run(seed).totals().acknowledged()).isPositive();
     }
