@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import javafx.geometry.Dimension2D;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
@@ -20,6 +21,19 @@ final class ScreenFit {
         window.addEventHandler(WindowEvent.WINDOW_SHOWING, _ -> fit(window, screen));
     }
 
+    /// The size to store for a window's content. A side that only the screen makes shorter keeps
+    /// its stored length, for the next start on a larger screen.
+    static Dimension2D toStore(Dimension2D stored, Dimension2D shown, Rectangle2D screen) {
+        return new Dimension2D(
+                side(stored.getWidth(), shown.getWidth(), screen.getWidth(), FRAME_WIDTH),
+                side(stored.getHeight(), shown.getHeight(), screen.getHeight(), FRAME_HEIGHT));
+    }
+
+    private static double side(double stored, double shown, double screen, double frame) {
+        boolean fillsScreen = shown <= screen && shown >= screen - 2 * frame;
+        return fillsScreen ? Math.max(stored, shown) : shown;
+    }
+
     private static void fit(Stage window, Rectangle2D screen) {
         window.setMinWidth(Math.min(window.getMinWidth(), screen.getWidth()));
         window.setMinHeight(Math.min(window.getMinHeight(), screen.getHeight()));
@@ -31,8 +45,12 @@ final class ScreenFit {
         }
         double width = Math.min(wantedWidth, screen.getWidth());
         double height = Math.min(wantedHeight, screen.getHeight());
-        window.setWidth(width);
-        window.setHeight(height);
+        if (width < wantedWidth) {
+            window.setWidth(width);
+        }
+        if (height < wantedHeight) {
+            window.setHeight(height);
+        }
         window.setX(screen.getMinX() + (screen.getWidth() - width) / 2);
         window.setY(screen.getMinY() + (screen.getHeight() - height) / 2);
     }

@@ -46,6 +46,7 @@ import dev.vitrine.ui.view.why.WhyView;
 import dev.vitrine.ui.view.wire.WireView;
 
 import javafx.application.Platform;
+import javafx.geometry.Dimension2D;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
@@ -55,6 +56,7 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
@@ -587,7 +589,12 @@ final class VitrineWindow implements AutoCloseable {
 
     private void keepSize() {
         if (!lesson.lectureProperty().get()) {
-            preferences.size(scene.getWidth(), scene.getHeight());
+            Dimension2D size =
+                    ScreenFit.toStore(
+                            new Dimension2D(preferences.width(), preferences.height()),
+                            new Dimension2D(scene.getWidth(), scene.getHeight()),
+                            Screen.getPrimary().getVisualBounds());
+            preferences.size(size.getWidth(), size.getHeight());
         }
     }
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.geometry.Dimension2D;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
 import javafx.scene.layout.Pane;
@@ -38,6 +39,16 @@ class ScreenFitTest {
 
         assertThat(place.getWidth()).isEqualTo(980);
         assertThat(place.getHeight()).isEqualTo(700);
+    }
+
+    @Test
+    void storedSizeChangesWithTheUserAndNotWithTheScreen() {
+        Dimension2D stored = new Dimension2D(1440, 900);
+        Rectangle2D screen = new Rectangle2D(0, 0, 1280, 672);
+
+        assertThat(ScreenFit.toStore(stored, new Dimension2D(1264, 633), screen)).isEqualTo(stored);
+        assertThat(ScreenFit.toStore(stored, new Dimension2D(1000, 633), screen))
+                .isEqualTo(new Dimension2D(1000, 900));
     }
 
     private static Rectangle2D open(double width, double height, Rectangle2D screen) {
