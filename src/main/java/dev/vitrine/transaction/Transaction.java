@@ -12,8 +12,8 @@ import java.util.TreeSet;
 /// record of `__transaction_state`. It never changes: a decision makes a new one, which counts when
 /// it is committed.
 ///
-/// @param previousProducerId the producer id in the record before. It is another one only right
-///   after the epochs were used up; -1 when it was not stored
+/// @param previousProducerId the producer id in the record before. It differs only right after the
+///   epochs were used up; -1 when it was not stored
 /// @param nextProducerId the producer after this transaction, whose end uses up the epochs; -1 for
 ///   the same
 /// @param epoch of the producer; once a transaction of the newer protocol is decided, the one after

@@ -36,7 +36,7 @@ record DeletedRecords(Ghost ghost, long place) {
     private static boolean stays(Ghost ghost, ReplicaView log, PartitionView partition) {
         Range range = ghost.range();
         if (log.logEndOffset() < range.from()) {
-            // The log has begun anew.
+            // The log was emptied or cut again, and no longer reaches their place.
             return false;
         }
         if (!ghost.lost().isEmpty()) {

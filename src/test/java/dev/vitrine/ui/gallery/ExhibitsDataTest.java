@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /// Compares each exhibit with a stored text: its elements and texts with their places, and how many
 /// shapes of each kind it has. No font is measured, so this runs on every system, also where the
-/// golden pictures are skipped. `-Dgoldens=write` writes the texts anew.
+/// golden pictures are skipped. `-Dgoldens=write` rewrites the texts.
 class ExhibitsDataTest {
     private static final Path STORED = Path.of("src/test/resources/drawings");
 
