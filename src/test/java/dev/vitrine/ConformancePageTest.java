@@ -191,6 +191,9 @@ class ConformancePageTest {
                   them, and then accepts an old epoch again. Here a fenced producer stays fenced.
                 - A producer can reach epoch 32767 after a change of `transaction.version`, or from the data folder of
                   an older Vitrine. It can commit, and then gets the next producer id. Kafka lets it only abort.
+                - After a follower has truncated its log, its fetch session sends the high watermark again. In Kafka's
+                  code the session counts it as sent with the diverging answer, so the follower can stay behind it until
+                  the next record.
                 - A broker that has stopped cleanly may register again at once. Kafka rejects it with
                   DUPLICATE_BROKER_REGISTRATION until its last session has ended, up to `broker.session.timeout.ms`. So
                   nobody has to wait when a lesson restarts a broker.

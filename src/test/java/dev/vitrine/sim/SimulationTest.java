@@ -94,8 +94,10 @@ final class SimulationTest {
     /// - 7000637: a producer reaches a leader that was replaced and does not know it.
     /// - 9102889, 9103798: a node fails while it deletes old records.
     /// - 9502343: topics are created while the first join of a group is written.
+    /// - 9504240: a follower truncates its log, and no record follows.
     @ParameterizedTest
-    @ValueSource(longs = {228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343})
+    @ValueSource(
+            longs = {228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343, 9504240})
     void aSeedThatFailedOncePasses(long seed) {
         assertThat(Simulation.run(seed).totals().acknowledged()).isPositive();
     }

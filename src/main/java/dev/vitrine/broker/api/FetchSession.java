@@ -74,15 +74,17 @@ final class FetchSession {
         /// @return whether it contains anything new for the client
         boolean update(PartitionData answer) {
             boolean failed = answer.errorCode() != Errors.NONE.code();
+            boolean diverges = answer.divergingEpoch().epoch() >= 0;
             boolean changed =
                     failed
+                            || diverges
                             || hasRecords(answer)
                             || lastHighWatermark != answer.highWatermark()
                             || lastLogStartOffset != answer.logStartOffset()
-                            || answer.preferredReadReplica() >= 0
-                            || answer.divergingEpoch().epoch() >= 0;
-            // After an error the next answer must contain the partition again.
-            lastHighWatermark = failed ? NOT_SENT : answer.highWatermark();
+                            || answer.preferredReadReplica() >= 0;
+            // A client takes no offsets from an error or from a diverging answer. So the next
+            // answer must contain the partition again.
+            lastHighWatermark = failed || diverges ? NOT_SENT : answer.highWatermark();
             lastLogStartOffset = answer.logStartOffset();
             return changed;
         }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchResponseData.EpochEndOffset;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -132,6 +134,20 @@ final class FetchSessionsTest {
         assertThat(FetchSessions.nextEpoch(41)).isEqualTo(42);
         assertThat(FetchSessions.nextEpoch(Integer.MAX_VALUE)).isEqualTo(1);
         assertThat(FetchSessions.nextEpoch(-1)).isEqualTo(-1);
+    }
+
+    /// A follower takes nothing from a diverging answer but the place where it must truncate.
+    @Test
+    void highWatermarkIsSentAgainAfterADivergingAnswer() {
+        FetchSession.Entry entry = entries(1).getFirst();
+        PartitionData plain = new PartitionData().setHighWatermark(178).setLogStartOffset(0);
+        PartitionData diverging =
+                plain.duplicate()
+                        .setDivergingEpoch(new EpochEndOffset().setEpoch(3).setEndOffset(178));
+
+        assertThat(entry.update(diverging)).isTrue();
+        assertThat(entry.update(plain)).isTrue();
+        assertThat(entry.update(plain)).isFalse();
     }
 
     @Test
