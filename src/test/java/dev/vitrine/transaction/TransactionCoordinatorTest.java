@@ -1,5 +1,7 @@
 package dev.vitrine.transaction;
 
+import dev.vitrine.event.Reason;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.coordinator.StoredRecord;
@@ -214,6 +216,46 @@ final class TransactionCoordinatorTest {
         assertThat(end(0, false)).containsExactly(Errors.INVALID_TXN_STATE);
     }
 
+    @Test
+    void aTransactionKeepsItsPartitionsWhenMoreAreAdded() {
+        init();
+        add(0, ORDERS);
+        commit();
+        add(0, BILLS);
+        commit();
+        end(0, true);
+        commit();
+
+        assertThat(markers.getFirst().partitions).containsExactly(BILLS, ORDERS);
+    }
+
+    @Test
+    void eachCommittedStateIsAnEventAndTheNextCoordinatorRepeatsTheLast() {
+        init();
+        add(0, ORDERS, BILLS);
+        assertThat(changes()).containsExactly("100:0 EMPTY {}");
+
+        commit();
+        failOver(false);
+
+        assertThat(changes())
+                .containsExactly(
+                        "100:0 EMPTY {}",
+                        "100:0 ONGOING {bills=[1], orders=[0]}",
+                        "100:0 ONGOING {bills=[1], orders=[0]}");
+    }
+
+    private List<String> changes() {
+        return events.stream()
+                .map(Event.TransactionChanged.class::cast)
+                .map(each -> "%d:%d %s %s".formatted(each.producerId(), each.producerEpoch(), each.state().name(), each.partitions()))
+                .toList();
+    }
+
+    private Reason lastReason() {
+        return ((Event.TransactionChanged) events.getLast()).why();
+    }
+
     private enum Moment {
         OPEN,
         DECIDING,
@@ -305,6 +347,17 @@ final class TransactionCoordinatorTest {
         assertThat(init(100, Short.MAX_VALUE - 1)).isEqualTo("101:0");
         failOver(false);
         assertThat(coordinator.describe(ID).transaction().previousProducerId()).isEqualTo(100);
+    }
+
+    @Test
+    void aProducerThatMissedItsNextIdGetsItWhenItAsksAgain() {
+        int last = Short.MAX_VALUE - 1;
+        useUpEpochs();
+        init(100, last);
+
+        assertThat(init(100, last)).isEqualTo("101:0");
+        assertThat(init(100, 0)).as("an earlier epoch of the old id").isEqualTo("PRODUCER_FENCED");
+        assertThat(init(99, last)).isEqualTo("PRODUCER_FENCED");
     }
 
     private void useUpEpochs() {
@@ -428,6 +481,22 @@ final class TransactionCoordinatorTest {
     }
 
     // ---- aborts by the coordinator --------------------------------------------------------------
+
+    @Test
+    void anAbortByTheCoordinatorHasItsReason() {
+        init();
+        add(0, ORDERS);
+        commit();
+        timeOut();
+        assertThat(lastReason()).isEqualTo(new Reason.TransactionTimedOut(10_000));
+
+        writeMarkers();
+        assertThat(init()).isEqualTo("100:2");
+        add(2, ORDERS);
+        commit();
+        init();
+        assertThat(lastReason()).isEqualTo(new Reason.ProducerReplaced());
+    }
 
     private void timeOut() {
         nowMs += 11_001;
@@ -573,6 +642,7 @@ final class TransactionCoordinatorTest {
         coordinator.onTime();
         commit();
         assertThat(coordinator.describe(ID).error()).isEqualTo(Errors.TRANSACTIONAL_ID_NOT_FOUND);
+        assertThat(events.getLast()).isEqualTo(new Event.TransactionalIdExpired(1, nowMs, ID));
         failOver(false);
         assertThat(coordinator.describe(ID).error()).isEqualTo(Errors.TRANSACTIONAL_ID_NOT_FOUND);
         assertThat(add(0, ORDERS)).containsExactly(Errors.INVALID_PRODUCER_ID_MAPPING);
@@ -594,6 +664,7 @@ final class TransactionCoordinatorTest {
         coordinator.onTime();
         commit();
         assertThat(state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
+        assertThat(coordinator.nextMs()).as("nothing is left to try").isGreaterThan(nowMs);
     }
 
     @Test
@@ -603,5 +674,105 @@ final class TransactionCoordinatorTest {
         coordinator.onElected(0, 9);
         assertThat(init()).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
         assertThat(coordinator.list(_ -> true)).isEmpty();
+    }
+
+    @Test
+    void aDecidedTransactionKeepsItsStartTime() {
+        init();
+        long startMs = nowMs;
+        addNewer(100, 0);
+        nowMs += 500;
+        endNewer(100, 0, true);
+
+        assertThat(coordinator.describe(ID).transaction().startDateMs()).isEqualTo(startMs);
+    }
+
+    @Test
+    void theNextCheckIsDueOneIntervalAfterTheLast() {
+        nowMs += 1_000;
+        assertThat(coordinator.onTime()).isEqualTo(nowMs + 1_000);
+
+        nowMs += 9_000;
+        assertThat(coordinator.onTime())
+                .as("after the check for unused ids, too")
+                .isEqualTo(nowMs + 1_000);
+    }
+
+    @Test
+    void aRequestThatCannotBeDecidedIsAnsweredWithAnError() {
+        assertThat(end(0, true)).containsExactly(Errors.INVALID_PRODUCER_ID_MAPPING);
+        init();
+        add(0, ORDERS);
+        assertThat(end(0, true)).containsExactly(Errors.CONCURRENT_TRANSACTIONS);
+        commit();
+
+        List<Errors> told = new ArrayList<>();
+        ProducerClaim withoutId = new ProducerClaim("", 100, (short) 0);
+        coordinator.addPartitions(withoutId, new TreeSet<>(List.of(ORDERS)), false, told::add);
+        for (ProducerClaim claim : List.of(withoutId, claim(99, 0))) {
+            coordinator.endTransaction(
+                    new EndTransaction(claim, true, false), result -> told.add(result.error()));
+        }
+        assertThat(told)
+                .containsExactly(
+                        Errors.INVALID_REQUEST, Errors.INVALID_REQUEST, Errors.INVALID_PRODUCER_ID_MAPPING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, INVALID_TRANSACTION_TIMEOUT",
+        "1, NONE",
+        "60000, NONE",
+        "60001, INVALID_TRANSACTION_TIMEOUT"
+    })
+    void aTimeoutIsPositiveAndAtMostTheBrokersMaximum(int timeoutMs, Errors error) {
+        List<Errors> told = beginSession(timeoutMs);
+        commit();
+
+        assertThat(told).containsExactly(error);
+    }
+
+    private List<Errors> beginSession(int timeoutMs) {
+        List<Errors> told = new ArrayList<>();
+        coordinator.initProducerId(
+                new InitProducerId(ID, timeoutMs, -1, (short) -1), result -> told.add(result.error()));
+        return told;
+    }
+
+    @Test
+    void aSessionThatIsNotStoredIsRefused() {
+        List<Errors> told = beginSession(10_000);
+        failOver(false);
+
+        assertThat(told).containsExactly(Errors.NOT_COORDINATOR);
+    }
+
+    @Test
+    void aProducerIsToldToAskAgainWhenTheBrokerGetsNoProducerId() {
+        int last = Short.MAX_VALUE - 1;
+        useUpEpochs();
+        waitingForIds = new ArrayList<>();
+        List<Errors> told = beginSession(10_000);
+        coordinator.endTransaction(
+                new EndTransaction(claim(100, last), false, true), result -> told.add(result.error()));
+        waitingForIds.forEach(then -> then.accept(OptionalLong.empty()));
+
+        assertThat(told)
+                .containsExactly(Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_LOAD_IN_PROGRESS);
+    }
+
+    @Test
+    void aCoordinatorThatIsElectedAgainGivesUpTheMarkersOfItsOldEpoch() {
+        init();
+        add(0, ORDERS);
+        commit();
+        end(0, true);
+        commit();
+        BooleanSupplier isWanted = markers.getFirst().isWanted;
+        assertThat(isWanted.getAsBoolean()).isTrue();
+
+        coordinator.onElected(0, leaderEpoch + 1);
+
+        assertThat(isWanted.getAsBoolean()).isFalse();
     }
 }
