@@ -1,11 +1,10 @@
 package dev.vitrine.transaction;
 
-import dev.vitrine.event.Reason;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.coordinator.StoredRecord;
 import dev.vitrine.event.Event;
+import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.event.TransactionState;
 
@@ -248,7 +247,13 @@ final class TransactionCoordinatorTest {
     private List<String> changes() {
         return events.stream()
                 .map(Event.TransactionChanged.class::cast)
-                .map(each -> "%d:%d %s %s".formatted(each.producerId(), each.producerEpoch(), each.state().name(), each.partitions()))
+                .map(each ->
+                        "%d:%d %s %s"
+                                .formatted(
+                                        each.producerId(),
+                                        each.producerEpoch(),
+                                        each.state().name(),
+                                        each.partitions()))
                 .toList();
     }
 
@@ -715,7 +720,9 @@ final class TransactionCoordinatorTest {
         }
         assertThat(told)
                 .containsExactly(
-                        Errors.INVALID_REQUEST, Errors.INVALID_REQUEST, Errors.INVALID_PRODUCER_ID_MAPPING);
+                        Errors.INVALID_REQUEST,
+                        Errors.INVALID_REQUEST,
+                        Errors.INVALID_PRODUCER_ID_MAPPING);
     }
 
     @ParameterizedTest
@@ -735,7 +742,8 @@ final class TransactionCoordinatorTest {
     private List<Errors> beginSession(int timeoutMs) {
         List<Errors> told = new ArrayList<>();
         coordinator.initProducerId(
-                new InitProducerId(ID, timeoutMs, -1, (short) -1), result -> told.add(result.error()));
+                new InitProducerId(ID, timeoutMs, -1, (short) -1),
+                result -> told.add(result.error()));
         return told;
     }
 
@@ -754,11 +762,13 @@ final class TransactionCoordinatorTest {
         waitingForIds = new ArrayList<>();
         List<Errors> told = beginSession(10_000);
         coordinator.endTransaction(
-                new EndTransaction(claim(100, last), false, true), result -> told.add(result.error()));
+                new EndTransaction(claim(100, last), false, true),
+                result -> told.add(result.error()));
         waitingForIds.forEach(then -> then.accept(OptionalLong.empty()));
 
         assertThat(told)
-                .containsExactly(Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_LOAD_IN_PROGRESS);
+                .containsExactly(
+                        Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_LOAD_IN_PROGRESS);
     }
 
     @Test

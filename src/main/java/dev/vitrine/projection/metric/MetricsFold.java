@@ -74,6 +74,9 @@ public final class MetricsFold implements Copyable {
     private long requestsPerSecond;
     private boolean recount = true;
 
+    /// Whether settings were told that [SettingsFold] gets with the next [Event.MetadataApplied].
+    private boolean hasNewSettings;
+
     /// Whether partitions changed since [#note].
     private boolean hasNews;
 
@@ -110,9 +113,11 @@ public final class MetricsFold implements Copyable {
         }
         switch (event) {
             case Event.PartitionChanged e -> changed(e);
-            case Event.TopicCreated _, Event.ConfigChanged _ -> recount = true;
-            // With it the causes of what was told just before are known.
+            case Event.TopicCreated _, Event.ConfigChanged _ -> hasNewSettings = true;
+            // With it the causes and settings of what was told just before are known.
             case Event.MetadataApplied _ -> {
+                recount |= hasNewSettings;
+                hasNewSettings = false;
                 if (hasNews) {
                     note(controller, nowMs);
                 }

@@ -117,6 +117,7 @@ final class MetricStripTest extends EventsByHand {
             for (int i = 0; i < SnapshotLimits.SPAN_SECONDS; i++) {
                 ask("Fetch", 4, 1);
                 ask("Produce", 9, 0);
+                projector.apply(new Event.RecordsAppended(1, now, "orders", 0, i, i, 0, 1, 70));
                 nextSecond();
             }
             Second last = metrics().spans().getLast();
@@ -124,6 +125,8 @@ final class MetricStripTest extends EventsByHand {
             assertThat(last.fetch()).isEqualTo(new Latency(SnapshotLimits.SPAN_SECONDS, 4, 4));
             assertThat(last.produce()).isEqualTo(new Latency(SnapshotLimits.SPAN_SECONDS, 9, 9));
             assertThat(last.bytesOut()).isEqualTo(100L * SnapshotLimits.SPAN_SECONDS);
+            assertThat(last.bytesIn()).isEqualTo(70L * SnapshotLimits.SPAN_SECONDS);
+            assertThat(last.recordsOut()).isEqualTo(SnapshotLimits.SPAN_SECONDS);
         }
     }
 
@@ -133,5 +136,40 @@ final class MetricStripTest extends EventsByHand {
         projector.apply(new Event.OffsetCommitted(1, now, "kitchen", "orders", 0, 5, now, false));
         nextSecond();
         assertThat(metrics().seconds().getLast().lag()).isEqualTo(Map.of("kitchen", 15L));
+    }
+
+    @Test
+    void onlyTheFirstGroupsAreCharted() {
+        for (int i = 0; i <= SnapshotLimits.CHARTED_GROUPS_MAX; i++) {
+            projector.apply(new Event.OffsetCommitted(1, now, "g" + i, "orders", 0, 0, now, false));
+        }
+        nextSecond();
+
+        assertThat(metrics().seconds().getLast().lag()).hasSize(SnapshotLimits.CHARTED_GROUPS_MAX);
+        assertThat(metrics().now())
+                .filteredOn(metric -> metric.name().startsWith("records-lag-max"))
+                .hasSize(SnapshotLimits.CHARTED_GROUPS_MAX);
+    }
+
+    @Test
+    void internalTopicsCountInTheStripAndNotInTheCharts() {
+        emit(new Event.TopicCreated(1, now, "__consumer_offsets", "offsets", Map.of()));
+        partition("__consumer_offsets", 0, List.of(1), 1, 0, Reason.NONE);
+        nextSecond();
+
+        assertThat(metric("UnderReplicatedPartitions").value()).isEqualTo(1);
+        assertThat(metrics().seconds().getLast().underReplicated()).isZero();
+        assertThat(metrics().seconds().getLast().replicas()).isEqualTo(3);
+    }
+
+    @Test
+    void anotherMinimumCountsWhenItsRecordIsApplied() {
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+        emit(new Event.ConfigChanged(1, now, "topic orders", "min.insync.replicas", "2"));
+        assertThat(metric("UnderMinIsrPartitionCount").value()).isEqualTo(1);
+
+        applied(Reason.NONE);
+
+        assertThat(metric("UnderMinIsrPartitionCount").value()).isZero();
     }
 }

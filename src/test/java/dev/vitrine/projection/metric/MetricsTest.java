@@ -271,4 +271,47 @@ final class MetricsTest {
             assertThat(seconds.get(i).startMs()).isEqualTo(seconds.get(i - 1).startMs() + 1_000);
         }
     }
+
+    @Test
+    void activeControllerCountIsOneWhileThereIsOne() {
+        assertThat(value("ActiveControllerCount")).isEqualTo(1);
+        emit(new Event.NodeEnded(1, now, Event.Ending.KILLED, ""));
+        assertThat(value("ActiveControllerCount")).isZero();
+    }
+
+    @Test
+    void anotherLeaderAloneNeitherShrinksNorExpandsTheInSyncSet() {
+        partition(ALL, 2);
+
+        assertThat(value("IsrShrinksPerSec")).isZero();
+        assertThat(value("IsrExpandsPerSec")).isZero();
+    }
+
+    @Test
+    void consumerAddsToASecondWhatItHasReadSinceItsLastTotal() {
+        emit(new Event.ConsumerProgressed(Event.OUTSIDE, now, "kitchen", 3, 0, Map.of()));
+        nextSecond();
+        emit(new Event.ConsumerProgressed(Event.OUTSIDE, now, "kitchen", 10, 0, Map.of()));
+        nextSecond();
+
+        assertThat(last().recordsOut()).isEqualTo(7);
+    }
+
+    @Test
+    void secondsBeginWithTheFirstEvent() {
+        nextSecond();
+
+        assertThat(projector.snapshot().diagnostics().metrics().seconds())
+                .extracting(Second::startMs)
+                .containsExactly(10_000L);
+    }
+
+    @Test
+    void requestsOfTheSecondBeforeTheLastAreNotShown() {
+        produce("checkout", 4);
+        now += 1_000;
+        nextSecond();
+
+        assertThat(value("RequestsPerSec")).isZero();
+    }
 }
