@@ -68,7 +68,7 @@ final class SchoolClass {
     }
 
     private static boolean isSame(Entry one, Entry other) {
-        return one.hasChoice() && other.hasChoice()
+        return (one.hasChoice() && other.hasChoice())
                 ? one.choice() == other.choice()
                 : one.answer().equals(other.answer());
     }

@@ -148,11 +148,11 @@ final class TextsAreNotReadBackTest {
         String owner = call.owner().asInternalName();
         String name = call.name().stringValue();
         return owner.startsWith("java/util/regex/")
-                || owner.equals("java/lang/String")
+                || (owner.equals("java/lang/String")
                         && (SEARCHES.contains(name)
-                                || name.equals("equals")
+                                || (name.equals("equals")
                                         && before instanceof ConstantInstruction constant
                                         && constant.constantValue() instanceof String text
-                                        && !text.isEmpty());
+                                        && !text.isEmpty())));
     }
 }

@@ -5,20 +5,21 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The values of settings. Configured values come before Kafka's defaults. Immutable.
 public final class Settings {
     private final SequencedMap<String, Setting> known;
-    private final SortedMap<String, String> overrides;
+    private final NavigableMap<String, String> overrides;
 
     /// The names of settings that were changed while the broker ran.
-    private final SortedSet<String> dynamic;
+    private final NavigableSet<String> dynamic;
 
     /// The broker settings that give the defaults of topic and group settings; null for broker
     /// settings.
@@ -26,13 +27,13 @@ public final class Settings {
 
     private Settings(
             SequencedMap<String, Setting> known,
-            SortedMap<String, String> overrides,
-            SortedSet<String> dynamic,
+            NavigableMap<String, String> overrides,
+            NavigableSet<String> dynamic,
             @Nullable Settings broker) {
         this.known = known;
         this.dynamic = dynamic;
         this.broker = broker;
-        this.overrides = Collections.unmodifiableSortedMap(overrides);
+        this.overrides = Collections.unmodifiableNavigableMap(overrides);
     }
 
     /// The settings of a broker.
@@ -102,7 +103,7 @@ public final class Settings {
 
     /// These settings with changes that were made while the broker ran.
     public Settings changedBy(Map<String, String> changes) {
-        SortedSet<String> names = new TreeSet<>(dynamic);
+        NavigableSet<String> names = new TreeSet<>(dynamic);
         names.addAll(changes.keySet());
         return new Settings(known, over(changes).overrides, names, broker);
     }
@@ -110,7 +111,7 @@ public final class Settings {
     /// These settings with other values. Names and values that Kafka does not allow are ignored:
     /// the cluster's metadata may have settings of plug-ins.
     public Settings over(Map<String, String> more) {
-        SortedMap<String, String> merged = new TreeMap<>(overrides);
+        NavigableMap<String, String> merged = new TreeMap<>(overrides);
         more.forEach((name, value) -> {
             Setting setting = known.get(name);
             if (setting != null && isAllowed(setting, value)) {

@@ -35,12 +35,13 @@ public enum TransactionState {
     }
 
     /// The number in stored records.
+    @SuppressWarnings("EnumOrdinal") // The states are in the order of their numbers.
     public byte id() {
         return (byte) ordinal();
     }
 
     public static Optional<TransactionState> of(byte id) {
-        return Arrays.stream(values()).filter(state -> state.ordinal() == id).findFirst();
+        return Arrays.stream(values()).filter(state -> state.id() == id).findFirst();
     }
 
     public static TransactionState prepared(boolean commit) {

@@ -169,7 +169,7 @@ final class FaultReader {
         List<String> ends =
                 new ArrayList<>(List.of(String.join(" ", parts).split("\\s*->\\s*|\\s+")));
         boolean namesApi =
-                ends.size() == 3 || !ends.isEmpty() && RequestNames.isApi(ends.getFirst());
+                ends.size() == 3 || (!ends.isEmpty() && RequestNames.isApi(ends.getFirst()));
         String api = namesApi ? RequestNames.nameOf(ends.removeFirst()) : "";
         if (ends.size() != 2) {
             throw new FaultSyntaxException(verb + " takes " + example);

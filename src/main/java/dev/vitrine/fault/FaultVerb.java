@@ -142,6 +142,8 @@ public enum FaultVerb {
     private final String example;
     private final String help;
     private final Operands operands;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The readers have no state.
     private final Function<FaultReader, Fault> reader;
 
     /// @param example begins with the verb

@@ -76,7 +76,7 @@ public record LinkEnd(int node, String client) {
     /// Whether another end is this one, or belongs to it.
     boolean includes(LinkEnd other) {
         return node == ANY.node
-                || node == other.node && (client.isEmpty() || client.equals(other.client));
+                || (node == other.node && (client.isEmpty() || client.equals(other.client)));
     }
 
     /// What people read: `broker 2`, `clients`, `checkout`.

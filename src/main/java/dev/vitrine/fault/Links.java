@@ -150,7 +150,7 @@ public record Links(
     public boolean isCut(LinkEnd from, LinkEnd to) {
         for (Fault.Cut cut : cuts) {
             if (Route.of(cut.from(), cut.to()).isBetween(from, to)
-                    || !cut.oneWay() && Route.of(cut.to(), cut.from()).isBetween(from, to)) {
+                    || (!cut.oneWay() && Route.of(cut.to(), cut.from()).isBetween(from, to))) {
                 return true;
             }
         }

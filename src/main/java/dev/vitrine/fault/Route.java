@@ -49,7 +49,7 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
         return (api.isEmpty() || api.equals(other.api))
                 && from.includes(other.from)
                 && to.includes(other.to)
-                && (toController == other.toController || api.isEmpty() && !toController);
+                && (toController == other.toController || (api.isEmpty() && !toController));
     }
 
     /// Whether it has frames in common with another route.

@@ -13,6 +13,7 @@ public sealed interface CapturedBytes {
     /// @param atMs the time in its event
     /// @param length of the whole frame, without the length prefix
     /// @param bytes the beginning of the frame
+    @SuppressWarnings("ArrayRecordComponent") // A copy of each frame would cost too much.
     record Frame(
             int node,
             long connection,
@@ -37,6 +38,7 @@ public sealed interface CapturedBytes {
     /// Record batches, from the first node that wrote them to its log.
     ///
     /// @param bytes whole batches, one after the other, as [LoggedRecord#unpack] reads them
+    @SuppressWarnings("ArrayRecordComponent") // A copy of each batch would cost too much.
     record Batches(String topicId, int partition, long firstOffset, long lastOffset, byte[] bytes)
             implements CapturedBytes {
         /// Fields that a file does not have are null.

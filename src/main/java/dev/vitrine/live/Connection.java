@@ -294,7 +294,7 @@ final class Connection {
     /// Whether a client waits here for a response that it needs: to a request that the node has not
     /// read yet, or to one with records. A fetch that waits for records does not count.
     boolean isOwedAnAnswer() {
-        return isClients() && (!in.isEmpty() || muted && servingApi == PRODUCE);
+        return isClients() && (!in.isEmpty() || (muted && servingApi == PRODUCE));
     }
 
     /// Whether the other end is a client.

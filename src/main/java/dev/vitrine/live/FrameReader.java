@@ -91,7 +91,7 @@ final class FrameReader {
             if (!chunk.hasRemaining()) {
                 return false;
             }
-            prefix = prefix << 8 | chunk.get() & 0xff;
+            prefix = prefix << 8 | (chunk.get() & 0xff);
             prefixBytes++;
         }
         prefixBytes = 0;

@@ -63,7 +63,7 @@ final class FrameWriter {
                 if (!chunk.hasRemaining()) {
                     return;
                 }
-                chunk.put((byte) (length >>> 8 * (PREFIX_BYTES - 1 - done)));
+                chunk.put((byte) (length >>> (8 * (PREFIX_BYTES - 1 - done))));
                 done++;
             }
             int from = done - PREFIX_BYTES;

@@ -140,7 +140,7 @@ final class Gates {
         long first = 0;
         for (Connection connection : connections.values()) {
             long held = connection.heldOn(route, conditions);
-            first = first == 0 || held != 0 && held < first ? held : first;
+            first = first == 0 || (held != 0 && held < first) ? held : first;
         }
         return first;
     }

@@ -274,7 +274,7 @@ final class Injector {
         long first = 0;
         for (LiveNode run : ManagedNode.running(members.values())) {
             long held = LiveNode.answer(run.heldOn(route).exceptionally(_ -> 0L));
-            first = first == 0 || held != 0 && held < first ? held : first;
+            first = first == 0 || (held != 0 && held < first) ? held : first;
         }
         if (first == 0) {
             throw new ClusterException("no frame is held there");

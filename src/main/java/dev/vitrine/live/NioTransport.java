@@ -373,7 +373,7 @@ final class NioTransport implements Transport {
 
     private void emitHungUp(Connection connection) {
         boolean gaveUp = connection.isOwedAnAnswer();
-        if (gaveUp || gates.isPaused() && connection.isClients()) {
+        if (gaveUp || (gates.isPaused() && connection.isClients())) {
             events.accept(
                     new Event.ClientHungUp(
                             nodeId, clock.nowMs(), connection.id, connection.clientId(), gaveUp));

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///   when it is no longer kept
 /// @param requestBytes the length of the whole frame, 0 when it is no longer kept
 /// @param response the same for the response; null when there is none, or it is no longer kept
+@SuppressWarnings("ArrayRecordComponent") // A copy of each frame would cost too much.
 public record RequestResponse(
         byte @Nullable [] request,
         int requestBytes,

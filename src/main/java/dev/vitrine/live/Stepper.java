@@ -77,9 +77,9 @@ final class Stepper {
         for (LiveNode each : ManagedNode.running(members.values())) {
             NextStep offer = LiveNode.answer(each.nextStep().exceptionally(_ -> NextStep.NONE));
             if (offer.arrival() < best.arrival()
-                    || best.arrival() == Long.MAX_VALUE
+                    || (best.arrival() == Long.MAX_VALUE
                             && offer.arrival() == Long.MAX_VALUE
-                            && offer.deadlineMs() < best.deadlineMs()) {
+                            && offer.deadlineMs() < best.deadlineMs())) {
                 best = offer;
                 next = each;
             }
@@ -151,6 +151,7 @@ final class Stepper {
     }
 
     /// Pauses the time, unless there is a new goal or another node was faster.
+    @SuppressWarnings("ReferenceEquality") // Another run may have the same goal.
     private synchronized boolean hasEnded(Run current) {
         if (run != current) {
             return false;
@@ -163,15 +164,15 @@ final class Stepper {
     private static boolean is(Event event, Goal kind, boolean isInSync) {
         return switch (kind) {
             case ELECTION ->
-                    event instanceof Event.ReplicaRoleTaken e
-                                    && e.role() == Event.ReplicaRole.LEADER
-                            || event instanceof Event.QuorumRoleTaken q
-                                    && q.role() == Event.QuorumRole.LEADER;
+                    (event instanceof Event.ReplicaRoleTaken e
+                                    && e.role() == Event.ReplicaRole.LEADER)
+                            || (event instanceof Event.QuorumRoleTaken q
+                                    && q.role() == Event.QuorumRole.LEADER);
             case IN_SYNC -> isInSync;
             case REBALANCE ->
                     event instanceof Event.TargetAssignmentComputed
-                            || event instanceof Event.GroupChanged e
-                                    && e.state().equals("PreparingRebalance");
+                            || (event instanceof Event.GroupChanged e
+                                    && e.state().equals("PreparingRebalance"));
             case PRODUCE -> event instanceof Event.RequestReceived e && e.api().equals("Produce");
         };
     }

@@ -56,6 +56,7 @@ final class DiagnosticsFold implements Copyable {
         checks.inOrder(now);
     }
 
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     Diagnostics view(Controller controller, long nowMs) {
         Diagnostics now =
                 new Diagnostics(

@@ -14,7 +14,6 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /// A fold as it was at a moment, from which one can go on from there any number of times.
 ///
@@ -64,15 +63,15 @@ public final class Keyframe<F extends Copyable> {
 
     private static boolean isShared(Object part) {
         return part instanceof Event
-                || part instanceof Record
+                || (part instanceof Record
                         && !(part instanceof Copyable)
-                        && !(part instanceof Shared)
+                        && !(part instanceof Shared))
                 || part.getClass().getName().startsWith(JDK_LISTS);
     }
 
     private static final class Writer extends ObjectOutputStream {
         final List<Object> shared = new ArrayList<>();
-        private final Map<Object, Shared> known = new IdentityHashMap<>();
+        private final IdentityHashMap<Object, Shared> known = new IdentityHashMap<>();
 
         Writer(OutputStream out) throws IOException {
             super(out);

@@ -92,6 +92,7 @@ final class PayloadStore implements AutoCloseable {
     /// What a sheet may contain.
     ///
     /// @param frames sorted hashes of the frames' numbers
+    @SuppressWarnings("ArrayRecordComponent") // Nobody compares indexes.
     private record Index(int[] frames, Map<Log, Offsets> logs) {
         static Index of(List<CapturedBytes> bodies) {
             int[] frames = new int[bodies.size()];

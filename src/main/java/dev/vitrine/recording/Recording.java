@@ -142,7 +142,7 @@ public final class Recording implements AutoCloseable {
         long from = events.size();
         synchronized (gaps) {
             boolean before = gaps.size() % 2 == 0;
-            if (now == before || now && gaps.size() >= GAPS_MAX) {
+            if (now == before || (now && gaps.size() >= GAPS_MAX)) {
                 return;
             }
             if (!gaps.isEmpty() && gaps.getLast() == from) {

@@ -93,7 +93,7 @@ public final class Texts {
     ///   language, and leaves all others as they are
     public static UnaryOperator<String> use(
             String code, Map<String, String> translations, Map<String, String> sentences) {
-        Map<String, String> shown = new IdentityHashMap<>();
+        IdentityHashMap<String, String> shown = new IdentityHashMap<>();
         language.said().forEach((english, text) -> shown.put(text, english));
         language = new Language(Locale.of(code), translations, sentences);
         return text -> {

@@ -6,6 +6,7 @@ import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
 
 import java.util.Map;
@@ -39,8 +40,9 @@ final class Challenges {
             return;
         }
         Map<String, String> before = model.valuesProperty().get();
-        current.attempt(now -> play.change(setting, value))
-                .whenComplete((done, failure) -> {
+        Futures.whenDone(
+                current.attempt(now -> play.change(setting, value)),
+                (done, failure) -> {
                     if (play != sessions.challenge()) {
                         return;
                     }

@@ -7,6 +7,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LogRange;
 import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.logs.LogPort;
@@ -89,8 +90,9 @@ final class CurrentSession {
 
     /// Runs a command that can be undone, and shows a failure.
     void command(Consumer<Session> action, Undo.Step back) {
-        attempt(action, back)
-                .whenComplete((on, failure) -> {
+        Futures.whenDone(
+                attempt(action, back),
+                (on, failure) -> {
                     if (failure != null) {
                         notifications.error(String.valueOf(failure.getMessage()));
                     }

@@ -9,6 +9,7 @@ import dev.vitrine.ui.film.DatedStage;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
 import dev.vitrine.ui.film.Filming;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.FilmBar;
 import dev.vitrine.ui.panel.TimeBar;
@@ -96,8 +97,9 @@ final class Films {
                         Platform::runLater,
                         made -> bar.show(made, plan.pictures()));
         filming = next;
-        commands.ask(() -> make(next, to))
-                .whenComplete((made, failure) -> {
+        Futures.whenDone(
+                commands.ask(() -> make(next, to)),
+                (made, failure) -> {
                     filming = null;
                     bar.showForm();
                     if (failure != null) {

@@ -45,7 +45,7 @@ final class FocusOrder {
     }
 
     private @Nullable Node firstStop(Node node) {
-        if (node.getScene() != scene || !node.isVisible() || node.isDisabled()) {
+        if (!scene.equals(node.getScene()) || !node.isVisible() || node.isDisabled()) {
             return null;
         }
         if (node.isFocusTraversable()) {

@@ -21,6 +21,7 @@ import dev.vitrine.lesson.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
 import dev.vitrine.ui.model.LessonModel.Choice;
@@ -374,7 +375,7 @@ final class LessonPlay implements Audience {
     @Override
     public CompletableFuture<Void> onTurn(Turn its) {
         CompletableFuture<Void> rest = new CompletableFuture<>();
-        rest.thenRun(pacing::endWait);
+        Futures.onSuccess(rest, _ -> pacing.endWait());
         turn = rest;
         show(() -> {
             lessonModel.waitsForProperty().set("");

@@ -63,7 +63,10 @@ final class Overlays {
 
     /// @return whether something was open
     boolean hide() {
-        boolean open = keys.hide() | about.hide() | timings.hide() | discard.hide();
+        boolean open = keys.hide();
+        open |= about.hide();
+        open |= timings.hide();
+        open |= discard.hide();
         return forms.hide() || open;
     }
 }

@@ -6,11 +6,13 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.model.Futures;
 
 import javafx.application.Platform;
 import javafx.stage.FileChooser.ExtensionFilter;
 
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /// Saves and opens runs, and exports their events as JSON lines. All methods are for the JavaFX
@@ -88,14 +90,17 @@ final class RunFiles {
     void open(Path from, Runnable otherwise) {
         String opening = say("Opening %s", from.getFileName());
         notifications.progress(opening + " …");
-        commands.ask(() ->
+        CompletableFuture<Recording> read =
+                commands.ask(() ->
                         RecordingFile.open(
                                 from,
                                 percent -> {
                                     String text = opening + ": " + percent + " %";
                                     Platform.runLater(() -> notifications.progress(text));
-                                }))
-                .whenComplete((run, failure) -> {
+                                }));
+        Futures.whenDone(
+                read,
+                (run, failure) -> {
                     notifications.progressEnded();
                     if (failure != null) {
                         notifications.error(String.valueOf(failure.getMessage()));

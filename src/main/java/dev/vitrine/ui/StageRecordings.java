@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.glossary.RecordedStages;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LogRange;
 import dev.vitrine.ui.model.RecordRow;
 import dev.vitrine.ui.stage.RecordContents;
@@ -46,17 +47,19 @@ final class StageRecordings implements RecordedStages {
 
     @Override
     public void read(String name, Consumer<RecordedStage> then) {
-        known.computeIfAbsent(name, this::begin).thenAccept(then);
+        Futures.onSuccess(known.computeIfAbsent(name, this::begin), then);
     }
 
     private CompletableFuture<RecordedStage> begin(String name) {
         Path file = folder.resolve(name + RecordingFile.SUFFIX);
         CompletableFuture<RecordedStage> stage = commands.ask(() -> read(file));
-        stage.whenComplete((_, failure) -> {
-            if (failure != null) {
-                failures.accept(String.valueOf(failure.getMessage()));
-            }
-        });
+        Futures.whenDone(
+                stage,
+                (_, failure) -> {
+                    if (failure != null) {
+                        failures.accept(String.valueOf(failure.getMessage()));
+                    }
+                });
         return stage;
     }
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.model.Futures;
 
 import org.jspecify.annotations.Nullable;
 
@@ -128,8 +129,9 @@ final class TimeTravel implements AutoCloseable {
         working = true;
         long ms = wantedMs;
         Recording of = recording;
-        commands.ask(() -> RecordedMoment.of(of, ms))
-                .whenComplete((found, failure) -> {
+        Futures.whenDone(
+                commands.ask(() -> RecordedMoment.of(of, ms)),
+                (found, failure) -> {
                     working = false;
                     if (past && of != recording) {
                         work();

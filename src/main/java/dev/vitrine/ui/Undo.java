@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.model.Futures;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +31,13 @@ final class Undo {
         if (entries.size() > STEPS_MAX) {
             entries.removeLast();
         }
-        done.whenComplete((_, failure) -> {
-            if (failure != null) {
-                entries.remove(entry);
-            }
-        });
+        Futures.whenDone(
+                done,
+                (_, failure) -> {
+                    if (failure != null) {
+                        entries.remove(entry);
+                    }
+                });
     }
 
     /// Removes the newest step and passes it on as soon as its action is complete. The user may see
@@ -45,7 +49,7 @@ final class Undo {
         if (newest == null) {
             return false;
         }
-        newest.done.thenAccept(on -> then.accept(on, newest.back));
+        Futures.onSuccess(newest.done, on -> then.accept(on, newest.back));
         return true;
     }
 

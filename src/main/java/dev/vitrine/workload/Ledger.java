@@ -295,7 +295,7 @@ public final class Ledger {
                 boolean before = number++ < range.until();
                 RecordFate fate = state.fate(id);
                 int copies = copies(found, id);
-                if (fate == null || copies == 0 && !before) {
+                if (fate == null || (copies == 0 && !before)) {
                     continue;
                 }
                 boolean isOpen = copies == 0 && mayComeYet(fate, found, leaderLogEnd);

@@ -428,13 +428,14 @@ public final class LessonProducer {
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback gets the failure.
     private void sendOne() {
         Order order = nextOrder();
         int to = order.partition() == AS_PLANNED ? plan.partition() : order.partition();
         Integer partition = to < 0 ? null : Integer.valueOf(to);
         String key = order.key().isEmpty() ? inTurn(plan.keys()) : order.key();
         String content = order.content().isEmpty() ? inTurn(plan.values()) : order.content();
-        if (order.key().isEmpty() || order.content().isEmpty() && !order.isTombstone()) {
+        if (order.key().isEmpty() || (order.content().isEmpty() && !order.isTombstone())) {
             planned++;
         }
         RecordId id = ledger.sending(plan.name(), plan.topic(), key);

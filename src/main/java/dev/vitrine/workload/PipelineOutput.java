@@ -79,6 +79,7 @@ final class PipelineOutput {
     }
 
     /// Sends the result of a record: its content, with its key.
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback gets the failure.
     void write(ConsumerRecord<byte[], byte[]> record) {
         if (plan.isTransactional() && !isOpen) {
             kafka.beginTransaction();

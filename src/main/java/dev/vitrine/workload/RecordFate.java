@@ -164,7 +164,7 @@ public record RecordFate(
                     yield RecordStatus.CONSUMED;
                 }
                 // Audits only count records below the high watermark.
-                if (committed || isUnconfirmed() && copies > 0) {
+                if (committed || (isUnconfirmed() && copies > 0)) {
                     yield RecordStatus.COMMITTED;
                 }
                 yield isUnconfirmed() ? RecordStatus.UNCONFIRMED : RecordStatus.ACKNOWLEDGED;

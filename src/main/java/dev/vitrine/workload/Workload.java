@@ -206,7 +206,8 @@ public final class Workload implements AutoCloseable {
     public synchronized boolean isPaused(String client) {
         LessonProducer producer = producers.get(client);
         LessonConsumer consumer = consumers.get(client);
-        return producer != null && producer.isPaused() || consumer != null && consumer.isPaused();
+        return (producer != null && producer.isPaused())
+                || (consumer != null && consumer.isPaused());
     }
 
     /// The running producers that send by themselves, at a rate, and are not paused.

@@ -14,6 +14,7 @@ import java.util.List;
 
 /// Every sentence that a released version stored, word for word: they never change.
 final class ReasonMigrationTest {
+    @SuppressWarnings("UnusedVariable") // @FieldSource reads it.
     private static final List<Arguments> SENTENCES =
             List.of(
                     is("", Reason.NONE),

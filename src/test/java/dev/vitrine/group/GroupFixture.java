@@ -60,7 +60,7 @@ final class GroupFixture {
             List<GroupRecord> records, TransactionalProducer producer, Consumer<Errors> done) {}
 
     /// The producers of the records that belong to transactions.
-    private final Map<GroupRecord, Long> producers = new IdentityHashMap<>();
+    private final IdentityHashMap<GroupRecord, Long> producers = new IdentityHashMap<>();
 
     GroupFixture with(String key, String value) {
         settings.put(key, value);

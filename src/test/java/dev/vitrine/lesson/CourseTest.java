@@ -43,7 +43,8 @@ final class CourseTest {
 
     private static List<String> texts(Step step) {
         List<String> texts = new ArrayList<>(List.of(step.narration(), step.guidance().turn()));
-        if (step.question() instanceof Question question) {
+        Question question = step.question();
+        if (question != null) {
             texts.add(question.text());
             if (question instanceof Question.OfChoice(String _, var choices)) {
                 choices.forEach(choice -> texts.add(choice.text()));

@@ -36,13 +36,6 @@ final class TransactionModelTest {
         return LongStream.range(0, 48);
     }
 
-    private enum Outcome {
-        PLAIN,
-        OPEN,
-        COMMITTED,
-        ABORTED
-    }
-
     /// A batch or a marker.
     ///
     /// @param transaction the offset where its transaction begins; -1 for none

@@ -68,7 +68,7 @@ final class LectureJourneyTest {
 
     private boolean waits() {
         Question asked = lesson.questionProperty().get();
-        return lesson.promptProperty().get() != Prompt.NONE || asked != null && asked.waits();
+        return lesson.promptProperty().get() != Prompt.NONE || (asked != null && asked.waits());
     }
 
     private boolean isAt(int chapter, int step) {

@@ -151,7 +151,7 @@ final class LessonRecorder extends StepAudience {
                 .allMatch(client -> {
                     long read = player.workload().ledger().consumed(client.name()).records();
                     Consumed reported = client.consumed();
-                    return read == 0 || reported != null && reported.consumed() == read;
+                    return read == 0 || (reported != null && reported.consumed() == read);
                 });
     }
 

@@ -72,7 +72,10 @@ final class SavedAnswersJourneyTest {
         LessonModel lesson = open.window().lesson();
         Await.until(
                 "the question",
-                () -> lesson.questionProperty().get() instanceof Question asked && asked.waits());
+                () -> {
+                    Question asked = lesson.questionProperty().get();
+                    return asked != null && asked.waits();
+                });
         open.click("#answer-" + choice);
         open.robot.type(KeyCode.SPACE);
         Await.until(

@@ -127,6 +127,7 @@ public final class ActionExecutor {
     ///
     /// @return as [#carryOut]
     /// @throws ClusterException as [#carryOut]; if the action is not allowed, the client still runs
+    @SuppressWarnings("FutureReturnValueIgnored") // StopClient is complete at once, or throws.
     public CompletableFuture<Void> change(Action action) {
         limits.accept(action);
         String client =

@@ -182,7 +182,7 @@ public final class Activity {
                                         || workload.isPaused(plan.name()));
         return group.state() != GroupState.STABLE
                 || !members.equals(names)
-                || reads && group.lags().stream().anyMatch(lag -> isBehind(lag, now));
+                || (reads && group.lags().stream().anyMatch(lag -> isBehind(lag, now)));
     }
 
     private static boolean isBehind(Lag lag, Snapshot now) {

@@ -357,6 +357,8 @@ public enum Function {
     final String word;
     public final Value.Type type;
     public final String words;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The list is from List.of.
     final List<Parameter> parameters;
 
     Function(String word, Value.Type type, String words, Parameter... parameters) {

@@ -21,6 +21,7 @@ public sealed interface Value {
         }
     }
 
+    @SuppressWarnings("AvoidCommonTypeNames") // Others write Value.Number.
     record Number(long value) implements Value {
         @Override
         public String toString() {

@@ -60,6 +60,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
         record Whole(int min, int max) implements Kind {}
 
         /// A number from 0, with or without a fraction.
+        @SuppressWarnings("AvoidCommonTypeNames") // JSON Schema's name for the type.
         record Number(double max) implements Kind {}
 
         record Truth() implements Kind {}

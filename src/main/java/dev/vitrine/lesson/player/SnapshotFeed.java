@@ -95,6 +95,7 @@ public final class SnapshotFeed implements AutoCloseable {
     }
 
     /// Waits for the next event, or until the time is over.
+    @SuppressWarnings("WaitNotInLoop") // The callers have the loop.
     public void awaitMore(long msMax) throws InterruptedException {
         synchronized (lock) {
             lock.wait(msMax);

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -55,7 +57,7 @@ final class Durability implements Copyable {
             this.newest = newest;
         }
 
-        TreeSet<Integer> holders() {
+        Set<Integer> holders() {
             TreeSet<Integer> holders = new TreeSet<>(newest.isr());
             holders.addAll(newest.elr());
             return holders;
@@ -158,7 +160,7 @@ final class Durability implements Copyable {
     }
 
     /// `the disk of broker 1`, `the disks of brokers 1, 2 and 3`
-    private static String disks(TreeSet<Integer> nodes) {
+    private static String disks(NavigableSet<Integer> nodes) {
         if (nodes.size() == 1) {
             return "the disk of broker " + nodes.first();
         }

@@ -54,7 +54,7 @@ final class LatencyCounts implements Copyable {
             return (int) Math.max(0, ms);
         }
         int power = 63 - Long.numberOfLeadingZeros(ms);
-        int step = (int) (ms >> power - 4) - STEPS;
+        int step = (int) (ms >> (power - 4)) - STEPS;
         return Math.min(BUCKETS - 1, EXACT + (power - 5) * STEPS + step);
     }
 
@@ -64,6 +64,6 @@ final class LatencyCounts implements Copyable {
         }
         int power = (bucket - EXACT) / STEPS + 5;
         int step = (bucket - EXACT) % STEPS;
-        return STEPS + step << power - 4;
+        return (STEPS + step) << (power - 4);
     }
 }

@@ -265,6 +265,7 @@ public final class MetricsFold implements Copyable {
         return ofUsers.offline;
     }
 
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     public Metrics view(Controller controller, long nowMs) {
         count();
         List<Second> done = seconds.seconds();
@@ -468,7 +469,7 @@ public final class MetricsFold implements Copyable {
                     "kafka.consumer:type=consumer-fetch-manager-metrics,client-id=*"
                             + " records-lag-max",
                     "the largest lag of group " + group.name() + " in one partition",
-                    most,
+                    (double) most,
                     "",
                     Tone.PLAIN,
                     causes.newest(new ChangeKey.GroupChanged(group.name())));

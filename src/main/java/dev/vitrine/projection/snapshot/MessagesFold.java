@@ -152,6 +152,7 @@ public final class MessagesFold implements Copyable {
         return ofNodes.view();
     }
 
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     public Timeline timeline(List<Timeline.LifeChange> lives) {
         List<Timeline.Beats> runs = beats.view();
         List<Timeline.Flow> flows = flow.view();

@@ -43,6 +43,7 @@ public record QuorumStatus(
     /// A committed record, as the first node that applied it told.
     ///
     /// @param about what it changed
+    @SuppressWarnings("AvoidCommonTypeNames") // Kafka's term. Others write QuorumStatus.Record.
     public record Record(
             long offset, int epoch, long atMs, String type, String text, Subject about) {}
 

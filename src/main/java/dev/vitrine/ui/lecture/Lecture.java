@@ -18,6 +18,7 @@ import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Clock;
+import java.time.ZoneId;
 
 /// A lecture: a speaker shows the lesson to a class. On the JavaFX thread.
 ///
@@ -74,7 +75,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         this.model = model;
         this.scene = scene;
         this.room = room;
-        this.clock = Clock.systemDefaultZone();
+        this.clock = Clock.system(ZoneId.systemDefault());
         cover = new LectureCover(room.frozenProperty());
         LectureKeys.install(scene, this);
         readScreens();

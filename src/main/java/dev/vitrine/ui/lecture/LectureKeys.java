@@ -89,7 +89,7 @@ public final class LectureKeys {
     }
 
     private void pressed(KeyEvent event) {
-        if (!isForOthers(event) && (always(event.getCode()) || !isTyping() && key(event))) {
+        if (!isForOthers(event) && (always(event.getCode()) || (!isTyping() && key(event)))) {
             event.consume();
         }
     }

@@ -74,7 +74,7 @@ final class LessonHeader extends HBox {
                         lessons, title, progress, gap, hint, startOver, back, halfSpeed, checks,
                         words, present, explore, look);
         for (Node each : getChildren()) {
-            boolean shrinks = each == title || each == gap || each == progress;
+            boolean shrinks = each.equals(title) || each.equals(gap) || each.equals(progress);
             if (!shrinks && each instanceof Region region) {
                 region.setMinWidth(USE_PREF_SIZE);
             }

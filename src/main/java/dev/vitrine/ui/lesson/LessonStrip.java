@@ -118,7 +118,7 @@ final class LessonStrip extends Strip {
 
     private boolean isPart(@Nullable Node owner) {
         for (Node node = owner; node != null; node = node.getParent()) {
-            if (node == text) {
+            if (node.equals(text)) {
                 return true;
             }
         }

@@ -245,7 +245,7 @@ public final class LessonView extends BorderPane {
         Node next = isChallenge ? challenge : isOver ? ending : strip;
         boolean hadFocus = before != null && hasFocus(before);
         setBottom(next);
-        if (hadFocus && next != before) {
+        if (hadFocus && !next.equals(before)) {
             // Otherwise some other button would get it, and Space would press that.
             focusText();
         }

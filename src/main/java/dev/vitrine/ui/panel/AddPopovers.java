@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
 
@@ -261,8 +262,9 @@ public final class AddPopovers {
                 check,
                 () -> {
                     form.showWaiting(this::waitsFor);
-                    action.get()
-                            .whenComplete((done, failure) -> {
+                    Futures.whenDone(
+                            action.get(),
+                            (done, failure) -> {
                                 if (failure == null) {
                                     hide(form);
                                 } else if (flyout.shows(form)) {

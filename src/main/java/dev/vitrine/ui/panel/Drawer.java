@@ -136,7 +136,7 @@ public final class Drawer extends BorderPane implements HiddenParts {
         setTop(heads);
         setOnMouseMoved(event -> setCursor(event.getY() < EDGE ? Cursor.V_RESIZE : null));
         setOnMouseDragged(event -> {
-            if (getCursor() == Cursor.V_RESIZE) {
+            if (Cursor.V_RESIZE.equals(getCursor())) {
                 height(getHeight() - event.getY());
                 onHeight.accept(getPrefHeight());
             }

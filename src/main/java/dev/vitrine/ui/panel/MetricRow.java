@@ -28,6 +28,7 @@ public final class MetricRow extends StackPane {
         managedProperty().bind(visibleProperty());
     }
 
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     public void show(Snapshot snapshot, long nowMs) {
         if (isVisible() && snapshot.diagnostics().metrics() != shown) {
             shown = snapshot.diagnostics().metrics();

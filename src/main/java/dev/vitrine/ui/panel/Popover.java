@@ -40,7 +40,7 @@ final class Popover {
         veil.setMinSize(0, 0);
         content.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
         veil.setOnMousePressed(event -> {
-            if (event.getTarget() == veil) {
+            if (veil.equals(event.getTarget())) {
                 hide();
             }
         });

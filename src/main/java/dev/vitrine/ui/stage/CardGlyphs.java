@@ -86,9 +86,10 @@ final class CardGlyphs {
 
     private Box tile(Box card, int index) {
         double pitch = geometry.pitch();
+        int line = index / geometry.glyphsInLine();
         return new Box(
                 card.x() + GlyphCardLayout.PADDING + (index % geometry.glyphsInLine()) * pitch,
-                card.y() + geometry.header().height() + (index / geometry.glyphsInLine()) * pitch,
+                card.y() + geometry.header().height() + line * pitch,
                 pitch,
                 pitch);
     }

@@ -60,7 +60,7 @@ record LogStripWindow(long from, int cells) {
     /// them. A log that ends before them was started again since.
     static boolean isShown(Ghost ghost, ReplicaView log, long nowMs) {
         long end = log.logEndOffset();
-        return isFresh(ghost, nowMs) || ghost.range().from() <= end && end <= ghost.range().to();
+        return isFresh(ghost, nowMs) || (ghost.range().from() <= end && end <= ghost.range().to());
     }
 
     static boolean isFresh(Ghost ghost, long nowMs) {

@@ -105,7 +105,7 @@ final class RecordCells {
 
     private State state(RecordLane lane, long offset, @Nullable RecordRow row) {
         ReplicaView log = lane.log();
-        if (offset < log.logStartOffset() || row == null && contents.isGap(log, offset)) {
+        if (offset < log.logStartOffset() || (row == null && contents.isGap(log, offset))) {
             return State.DELETED;
         }
         if (log.lost().stream().anyMatch(lost -> lost.contains(offset))) {

@@ -162,6 +162,7 @@ public final class RecordFlow {
     /// The snapshot as the picture shows it now.
     ///
     /// @param frameMs the pulse's time
+    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     public Snapshot at(Snapshot now, long frameMs) {
         boolean isFirst = seen == null;
         if (now != seen) {
@@ -213,7 +214,7 @@ public final class RecordFlow {
             copiedAtMs = takeEnd(now, id, ofLeader, null, atMs);
         }
         for (ReplicaView log : partition.logs()) {
-            if (log == ofLeader) {
+            if (log.node() == partition.leader()) {
                 continue;
             }
             long arrivesMs = takeEnd(now, id, log, ofLeader, atMs);
@@ -286,7 +287,8 @@ public final class RecordFlow {
 
     private long travelMs(TopicPartition id, long from, long to) {
         boolean slow =
-                id.equals(followed) && (from < 0 || from <= followedOffset && followedOffset < to);
+                id.equals(followed)
+                        && (from < 0 || (from <= followedOffset && followedOffset < to));
         return Math.round((slow ? SLOW_TRAVEL_MS : TRAVEL_MS) * times);
     }
 

@@ -85,7 +85,7 @@ record RowMeasures(
     private static double wordWidth(TextMeasure measure, StageContent content) {
         StageOptions options = content.options();
         if (content.isNamedInHeader()
-                || !options.explains(Term.LEADER) && !options.explains(Term.FOLLOWER)) {
+                || (!options.explains(Term.LEADER) && !options.explains(Term.FOLLOWER))) {
             return 0;
         }
         double widest =

@@ -87,7 +87,7 @@ final class StageContent {
     }
 
     /// The nodes that are assigned a replica or still have its log.
-    private static TreeSet<Integer> homesOf(PartitionView partition) {
+    private static Set<Integer> homesOf(PartitionView partition) {
         TreeSet<Integer> nodes = new TreeSet<>(partition.replicas());
         partition.logs().forEach(log -> nodes.add(log.node()));
         return nodes;

@@ -162,7 +162,7 @@ record StageDrawing(
     private void drawRequests(DrawingBuilder moving, DrawingInput input) {
         boolean sampled = input.snapshot().sampled();
         FrameTraffic traffic = input.snapshot().traffic();
-        boolean someLeftOut = !geometry.hasTrunks() && dots.draw(moving, input) || sampled;
+        boolean someLeftOut = (!geometry.hasTrunks() && dots.draw(moving, input)) || sampled;
         if (!HeldFrames.summary(traffic, true).isEmpty()) {
             String more = geometry.hasTrunks() ? say(AS_WIDTH) : someLeftOut ? say(SAMPLED) : "";
             frames(moving, geometry, traffic, someLeftOut ? say("sampled; ") : "", more);

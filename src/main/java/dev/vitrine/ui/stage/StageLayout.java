@@ -243,7 +243,7 @@ public final class StageLayout implements DrawingSource {
         return transition != null
                 || isPulsing()
                 || isWaiting
-                || options.isLesson() && flow.isMoving(frameMs);
+                || (options.isLesson() && flow.isMoving(frameMs));
     }
 
     /// Whether the newest drawing has buttons of the student's turn below the brokers.

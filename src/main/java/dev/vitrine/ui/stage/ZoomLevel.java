@@ -40,6 +40,7 @@ public enum ZoomLevel {
     }
 
     /// The next level, more detailed for a positive step; at the ends this one.
+    @SuppressWarnings("EnumOrdinal") // The levels are in the order of their detail.
     ZoomLevel next(int step) {
         return values()[Math.clamp(ordinal() + step, 0, values().length - 1)];
     }

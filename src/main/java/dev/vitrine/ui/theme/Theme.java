@@ -20,6 +20,8 @@ public enum Theme {
     private static final String COMMON_SHEET = "vitrine.css";
 
     private final String sheet;
+
+    @SuppressWarnings("ImmutableEnumChecker") // A palette does not change after it is read.
     private final Palette palette;
 
     Theme(String sheet, double paleShare) {

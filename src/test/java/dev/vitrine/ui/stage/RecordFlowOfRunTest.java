@@ -148,7 +148,7 @@ final class RecordFlowOfRunTest {
                 boolean still =
                         moving.contains(Kind.SEND + " " + cell)
                                 || moving.contains(Kind.COPY + " " + cell);
-                if (!sent && !copied || still) {
+                if ((!sent && !copied) || still) {
                     faults.add(frameMs + " ms: " + cell + (still ? " is early" : " had no dot"));
                 }
             }

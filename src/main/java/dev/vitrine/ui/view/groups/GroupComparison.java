@@ -130,7 +130,7 @@ public final class GroupComparison implements View {
     }
 
     /// One drawing.
-    private final class Page {
+    private static final class Page {
         private final DrawingBuilder drawing;
         private final DrawingInput input;
         private final Palette palette;

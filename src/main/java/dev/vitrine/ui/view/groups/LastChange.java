@@ -37,7 +37,7 @@ record LastChange(
         List<Hold> holds = joined(past);
         MemberPast last =
                 past.members().stream()
-                        .max(Comparator.comparing(LastChange::changedMs))
+                        .max(Comparator.comparingLong(LastChange::changedMs))
                         .orElse(null);
         long atMs = last == null ? nowMs : changedMs(last);
         boolean isFirst = past.members().size() < 2;
@@ -83,7 +83,7 @@ record LastChange(
     private static List<Hold> joined(GroupHistory past) {
         List<Hold> all = new ArrayList<>(past.ended());
         all.addAll(past.open());
-        all.sort(Comparator.comparing(Hold::fromMs));
+        all.sort(Comparator.comparingLong(Hold::fromMs));
         List<Hold> joined = new ArrayList<>();
         Map<Object, Integer> last = new HashMap<>();
         for (Hold hold : all) {

@@ -190,6 +190,7 @@ public final class WhyView implements View {
         return canvas.drawing.drawing(input.width(), Math.max(input.height(), y - 9));
     }
 
+    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     private void followWaits(Snapshot snapshot) {
         Subject subject = asked;
         if (subject == null || line != null || askedSeq >= 0) {
@@ -276,6 +277,7 @@ public final class WhyView implements View {
     }
 
     /// Updates the chain after new changes, or when something outside the chain is selected.
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     private void follow(Diagnostics diagnostics, @Nullable Subject selection) {
         List<ClusterChange> happenings = diagnostics.changes();
         boolean elsewhere = selection != null && !selection.equals(asked) && !isInChain(selection);
