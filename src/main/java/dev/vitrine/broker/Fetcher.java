@@ -1,6 +1,5 @@
 package dev.vitrine.broker;
 
-import dev.vitrine.broker.FollowerSession.Key;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Environment;
@@ -23,6 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
@@ -48,7 +48,7 @@ final class Fetcher {
 
     private static final class Leader {
         final int node;
-        final TreeMap<Key, Follow> follows = new TreeMap<>();
+        final NavigableMap<FollowerSession.Key, Follow> follows = new TreeMap<>();
         final FollowerSession session;
         boolean asking;
         long nextMs;
@@ -70,7 +70,7 @@ final class Fetcher {
     private final int partitionMaxBytes;
     private final int responseMaxBytes;
     private final int backoffMs;
-    private final TreeMap<Integer, Leader> leaders = new TreeMap<>();
+    private final NavigableMap<Integer, Leader> leaders = new TreeMap<>();
 
     Fetcher(int nodeId, Environment env, Settings settings, Rpc rpc, LongSupplier ownEpoch) {
         this.nodeId = nodeId;
@@ -98,12 +98,13 @@ final class Fetcher {
     }
 
     void forget(Uuid topicId, int partition) {
-        Key key = new Key(topicId, partition);
+        FollowerSession.Key key = new FollowerSession.Key(topicId, partition);
         leaders.values().forEach(leader -> leader.follows.remove(key));
     }
 
-    private static Key key(Partition partition) {
-        return new Key(partition.assignment().topicId(), partition.assignment().partition());
+    private static FollowerSession.Key key(Partition partition) {
+        return new FollowerSession.Key(
+                partition.assignment().topicId(), partition.assignment().partition());
     }
 
     long onTime() {
@@ -129,7 +130,7 @@ final class Fetcher {
     }
 
     private boolean fetch(Leader leader, long now) {
-        TreeMap<Key, FetchState> asked = new TreeMap<>();
+        NavigableMap<FollowerSession.Key, FetchState> asked = new TreeMap<>();
         leader.follows.forEach((key, follow) -> {
             if (follow.pausedUntilMs <= now) {
                 asked.put(key, follow.partition.fetchState());
@@ -163,7 +164,9 @@ final class Fetcher {
     }
 
     private void onAnswer(
-            Leader leader, TreeMap<Key, FetchState> asked, @Nullable ApiMessage response) {
+            Leader leader,
+            NavigableMap<FollowerSession.Key, FetchState> asked,
+            @Nullable ApiMessage response) {
         leader.asking = false;
         long now = env.clock().nowMs();
         if (!(response instanceof FetchResponseData answer)) {
@@ -184,12 +187,17 @@ final class Fetcher {
                                 .forEach(data ->
                                         take(
                                                 leader,
-                                                new Key(topic.topicId(), data.partitionIndex()),
+                                                new FollowerSession.Key(
+                                                        topic.topicId(), data.partitionIndex()),
                                                 asked,
                                                 data)));
     }
 
-    private void take(Leader leader, Key key, TreeMap<Key, FetchState> asked, PartitionData data) {
+    private void take(
+            Leader leader,
+            FollowerSession.Key key,
+            NavigableMap<FollowerSession.Key, FetchState> asked,
+            PartitionData data) {
         Follow follow = leader.follows.get(key);
         FetchState state = asked.get(key);
         if (follow == null || state == null) {

@@ -12,6 +12,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// A broker's fetch session with one leader (KIP-227). The leader remembers the partitions of the
@@ -34,14 +35,14 @@ final class FollowerSession {
     private final int partitionMaxBytes;
     private int id = NONE;
     private int epoch = FULL;
-    private TreeMap<Key, FetchState> remembered = new TreeMap<>();
+    private NavigableMap<Key, FetchState> remembered = new TreeMap<>();
 
     FollowerSession(int partitionMaxBytes) {
         this.partitionMaxBytes = partitionMaxBytes;
     }
 
     /// Adds the partitions to a request, and those that the session must forget.
-    void ask(FetchRequestData request, TreeMap<Key, FetchState> states) {
+    void ask(FetchRequestData request, NavigableMap<Key, FetchState> states) {
         List<FetchTopic> topics = new ArrayList<>();
         states.forEach((key, state) -> {
             if (epoch != FULL && state.equals(remembered.get(key))) {
@@ -69,7 +70,7 @@ final class FollowerSession {
                 .setPartitionMaxBytes(partitionMaxBytes);
     }
 
-    private List<ForgottenTopic> forgotten(TreeMap<Key, FetchState> states) {
+    private List<ForgottenTopic> forgotten(NavigableMap<Key, FetchState> states) {
         List<ForgottenTopic> topics = new ArrayList<>();
         for (Key key : remembered.keySet()) {
             if (states.containsKey(key)) {

@@ -173,6 +173,7 @@ final class IsrProposals {
     /// 4. Any other error: the controller may have applied an earlier copy of this proposal whose
     ///    answer was lost. The leader continues to count the proposed members until the metadata
     ///    log shows the current state.
+    @SuppressWarnings("ReferenceEquality") // A newer proposal may be equal.
     private void settle(Map<Key, Proposal> asked, Key key, Errors error) {
         Proposal proposal = asked.get(key);
         if (proposal == null || waiting.get(key) != proposal) {

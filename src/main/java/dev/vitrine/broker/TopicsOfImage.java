@@ -10,6 +10,7 @@ import org.apache.kafka.common.Uuid;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -45,7 +46,7 @@ final class TopicsOfImage implements TopicCatalog {
     private Topic topic(TopicImage topic) {
         List<SortedSet<String>> racks = new ArrayList<>();
         for (PartitionRegistration partition : topic.partitions().values()) {
-            SortedSet<String> of = new TreeSet<>();
+            NavigableSet<String> of = new TreeSet<>();
             partition.replicas().forEach(broker -> rack(broker).ifPresent(of::add));
             racks.add(of);
         }

@@ -3,7 +3,6 @@ package dev.vitrine.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vitrine.config.Setting.Origin;
-import dev.vitrine.config.Setting.Type;
 import dev.vitrine.config.Setting.Update;
 
 import java.io.IOException;
@@ -84,7 +83,7 @@ final class SettingTable {
             Row row, Update update, List<String> synonyms, List<Origin> origins) {
         return new Setting(
                 row.name,
-                Type.valueOf(row.type),
+                Setting.Type.valueOf(row.type),
                 row.defaultValue.equals("null") ? null : row.defaultValue,
                 allowed(row.allowed),
                 update,

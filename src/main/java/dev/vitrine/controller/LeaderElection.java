@@ -79,7 +79,7 @@ record LeaderElection(
     }
 
     private boolean mayLead(int replica) {
-        return (isr.contains(replica) || isr.isEmpty() && elr.contains(replica))
+        return (isr.contains(replica) || (isr.isEmpty() && elr.contains(replica)))
                 && acceptable.test(replica);
     }
 }

@@ -6,9 +6,9 @@ import org.apache.kafka.common.protocol.Errors;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -170,7 +170,7 @@ final class ReassignmentDecisions {
 
     private static void checkReplicationFactor(
             PartitionRegistration partition, List<Integer> target) {
-        SortedSet<Integer> targetReplicas = new TreeSet<>(partition.replicas());
+        NavigableSet<Integer> targetReplicas = new TreeSet<>(partition.replicas());
         partition.removingReplicas().forEach(targetReplicas::remove);
         if (targetReplicas.size() != target.size()) {
             throw new RequestRejectedException(

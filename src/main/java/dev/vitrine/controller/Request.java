@@ -104,7 +104,7 @@ public sealed interface Request<R> {
     ///
     /// @param unclean whether a replica that is not in sync may become the leader
     /// @param partitions null for all
-    record ElectLeaders(boolean unclean, @Nullable List<Partition> partitions)
+    record ElectLeaders(boolean unclean, @Nullable List<ElectLeaders.Partition> partitions)
             implements Request<ElectLeaders.Result> {
         public record Partition(String topic, int partition) {}
 
@@ -120,7 +120,8 @@ public sealed interface Request<R> {
     /// Begins or cancels reassignments of replicas (AlterPartitionReassignments, KIP-455).
     ///
     /// @param replicationFactorMayChange whether the number of replicas may change (KIP-860)
-    record AlterReassignments(List<Target> targets, boolean replicationFactorMayChange)
+    record AlterReassignments(
+            List<AlterReassignments.Target> targets, boolean replicationFactorMayChange)
             implements Request<List<AlterReassignments.Outcome>> {
         public AlterReassignments {
             targets = List.copyOf(targets);
@@ -137,7 +138,7 @@ public sealed interface Request<R> {
     /// Lists current reassignments (ListPartitionReassignments, KIP-455).
     ///
     /// @param partitions null for all; the result has only those that are being reassigned
-    record ListReassignments(@Nullable List<Partition> partitions)
+    record ListReassignments(@Nullable List<ListReassignments.Partition> partitions)
             implements Request<List<PartitionRegistration>> {
         public record Partition(String topic, int partition) {}
     }
@@ -179,7 +180,8 @@ public sealed interface Request<R> {
     }
 
     /// Deletes topics (DeleteTopics).
-    record DeleteTopics(List<Target> targets) implements Request<List<DeleteTopics.Outcome>> {
+    record DeleteTopics(List<DeleteTopics.Target> targets)
+            implements Request<List<DeleteTopics.Outcome>> {
         public DeleteTopics {
             targets = List.copyOf(targets);
         }
@@ -232,6 +234,7 @@ public sealed interface Request<R> {
 
         /// @param operationId of an [Operation], or an unknown number
         public record Change(String key, int operationId, @Nullable String value) {
+            @SuppressWarnings("EnumOrdinal") // The operations are in the order of Kafka's ids.
             public Change(String key, Operation operation, @Nullable String value) {
                 this(key, operation.ordinal(), value);
             }

@@ -34,7 +34,7 @@ public final class SchemaWriter {
     public SchemaWriter varint(int value) {
         int rest = value;
         while ((rest & ~0x7F) != 0) {
-            room(1).put((byte) (rest & 0x7F | 0x80));
+            room(1).put((byte) ((rest & 0x7F) | 0x80));
             rest >>>= 7;
         }
         room(1).put((byte) rest);

@@ -314,7 +314,7 @@ final class ClassicGroup implements Group {
                 .min(
                         Map.Entry.<String, Integer>comparingByValue()
                                 .reversed()
-                                .thenComparing(vote -> bucket(vote.getKey())))
+                                .thenComparingInt(vote -> bucket(vote.getKey())))
                 .map(Map.Entry::getKey)
                 .orElse("");
     }
@@ -495,7 +495,7 @@ final class ClassicGroup implements Group {
     /// The topics of all members; null when they are not consumers, or when a subscription cannot
     /// be read.
     private @Nullable SortedSet<String> subscriptions() {
-        if (!isConsumers() || protocolName == null && !members.isEmpty()) {
+        if (!isConsumers() || (protocolName == null && !members.isEmpty())) {
             return null;
         }
         return ConsumerProtocolReader.topics(

@@ -114,7 +114,7 @@ final class ClassicJoin {
         return switch (group.state()) {
             case EMPTY, DEAD -> true;
             case PREPARING_REBALANCE ->
-                    member != null && member.isAwaitingJoin()
+                    (member != null && member.isAwaitingJoin())
                             || group.awaitingJoinCount() < config.maxSize();
             case COMPLETING_REBALANCE, STABLE -> member != null || group.size() < config.maxSize();
         };

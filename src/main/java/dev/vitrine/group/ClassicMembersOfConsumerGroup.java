@@ -276,8 +276,8 @@ final class ClassicMembersOfConsumerGroup {
         boolean rejoins =
                 member.epoch() < group.targetEpoch()
                         || member.state() == MemberState.UNREVOKED_PARTITIONS
-                        || member.state() == MemberState.UNRELEASED_PARTITIONS
-                                && !awaitsOtherMembers(group, member);
+                        || (member.state() == MemberState.UNRELEASED_PARTITIONS
+                                && !awaitsOtherMembers(group, member));
         if (rejoins) {
             groups.timers.expectJoin(shard, groupId, member);
         }

@@ -4,7 +4,6 @@ import dev.vitrine.env.Clock;
 import dev.vitrine.env.Invariant;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.Reason.MemberTask;
-import dev.vitrine.group.Timers.Key;
 import dev.vitrine.group.Timers.Kind;
 
 import org.apache.kafka.common.protocol.Errors;
@@ -421,15 +420,15 @@ final class ClassicRebalance {
         }
     }
 
-    private void schedule(Key key, long delayMs, Runnable task) {
+    private void schedule(Timers.Key key, long delayMs, Runnable task) {
         timers.schedule(key, clock.nowMs(), delayMs, task);
     }
 
-    private static Key key(ClassicGroup group, Kind kind) {
-        return new Key(group.groupId(), kind, "");
+    private static Timers.Key key(ClassicGroup group, Kind kind) {
+        return new Timers.Key(group.groupId(), kind, "");
     }
 
-    private static Key sessionKey(ClassicGroup group, String memberId) {
-        return new Key(group.groupId(), Kind.SESSION, memberId);
+    private static Timers.Key sessionKey(ClassicGroup group, String memberId) {
+        return new Timers.Key(group.groupId(), Kind.SESSION, memberId);
     }
 }

@@ -299,7 +299,7 @@ final class ConsumerGroups {
                     ConsumerMember member = group == null ? null : group.member(memberId);
                     if (group == null
                             || member == null
-                            || epoch != null && epoch != member.epoch()) {
+                            || (epoch != null && epoch != member.epoch())) {
                         return Decision.of(false);
                     }
                     events.deadlineMissed(memberId, why);
@@ -360,7 +360,7 @@ final class ConsumerGroups {
         SortedMap<String, Integer> subscribed = group.regexSubscribers();
         long lastMs = group.regexesResolvedMs();
         long ageMs = env.clock().ageMs(lastMs);
-        if (subscribed.isEmpty() || lastMs != Long.MIN_VALUE && ageMs <= REGEX_REFRESH_MIN_MS) {
+        if (subscribed.isEmpty() || (lastMs != Long.MIN_VALUE && ageMs <= REGEX_REFRESH_MIN_MS)) {
             return false;
         }
         return subscribed.size() != group.regexes().size()

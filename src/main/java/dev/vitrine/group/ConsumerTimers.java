@@ -3,7 +3,6 @@ package dev.vitrine.group;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.Reason.MemberTask;
-import dev.vitrine.group.Timers.Key;
 import dev.vitrine.group.Timers.Kind;
 
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,7 @@ final class ConsumerTimers {
         ConsumerMember.ClassicMetadata classic = member.metadata().classic();
         String setting = classic == null ? "consumer.session.timeout.ms" : "session.timeout.ms";
         int ms = classic == null ? config.sessionTimeoutMs(groupId) : classic.sessionTimeoutMs();
-        Key key = new Key(groupId, Kind.SESSION, member.memberId());
+        Timers.Key key = new Timers.Key(groupId, Kind.SESSION, member.memberId());
         schedule(shard, key, ms, null, new Reason.MemberSessionTimedOut(setting, ms));
     }
 
@@ -43,7 +42,7 @@ final class ConsumerTimers {
     /// it has revoked them. Members of the classic protocol have deadlines for JoinGroup and
     /// SyncGroup instead.
     void restartRevocation(Shard shard, String groupId, ConsumerMember member) {
-        Key key = new Key(groupId, Kind.REVOCATION, member.memberId());
+        Timers.Key key = new Timers.Key(groupId, Kind.REVOCATION, member.memberId());
         if (member.state() == MemberState.UNREVOKED_PARTITIONS && !member.isClassic()) {
             int ms = member.metadata().rebalanceTimeoutMs();
             Reason why = new Reason.RebalanceTimedOut(MemberTask.REVOKE_PARTITIONS, ms);
@@ -55,7 +54,7 @@ final class ConsumerTimers {
 
     /// Sets the deadline of a member of the classic protocol that must rejoin.
     void expectJoin(Shard shard, String groupId, ConsumerMember member) {
-        Key key = new Key(groupId, Kind.JOIN, member.memberId());
+        Timers.Key key = new Timers.Key(groupId, Kind.JOIN, member.memberId());
         if (!timers.isSet(key)) {
             expectWithin(shard, key, member, MemberTask.JOIN_AGAIN);
         }
@@ -63,19 +62,19 @@ final class ConsumerTimers {
 
     /// The member has joined. Sets its deadline for SyncGroup.
     void expectSync(Shard shard, String groupId, ConsumerMember member) {
-        timers.cancel(new Key(groupId, Kind.JOIN, member.memberId()));
-        Key key = new Key(groupId, Kind.SYNC, member.memberId());
+        timers.cancel(new Timers.Key(groupId, Kind.JOIN, member.memberId()));
+        Timers.Key key = new Timers.Key(groupId, Kind.SYNC, member.memberId());
         expectWithin(shard, key, member, MemberTask.FETCH_ASSIGNMENT);
     }
 
     void synced(String groupId, ConsumerMember member) {
-        timers.cancel(new Key(groupId, Kind.SYNC, member.memberId()));
+        timers.cancel(new Timers.Key(groupId, Kind.SYNC, member.memberId()));
     }
 
     /// Call this when a member id is no longer in use.
     void cancel(String groupId, String memberId) {
         for (Kind kind : Kind.values()) {
-            timers.cancel(new Key(groupId, kind, memberId));
+            timers.cancel(new Timers.Key(groupId, kind, memberId));
         }
     }
 
@@ -83,12 +82,13 @@ final class ConsumerTimers {
         timers.cancelAll(groupId);
     }
 
-    private void expectWithin(Shard shard, Key key, ConsumerMember member, MemberTask task) {
+    private void expectWithin(Shard shard, Timers.Key key, ConsumerMember member, MemberTask task) {
         int ms = member.metadata().rebalanceTimeoutMs();
         schedule(shard, key, ms, null, new Reason.RebalanceTimedOut(task, ms));
     }
 
-    private void schedule(Shard shard, Key key, long delayMs, @Nullable Integer epoch, Reason why) {
+    private void schedule(
+            Shard shard, Timers.Key key, long delayMs, @Nullable Integer epoch, Reason why) {
         timers.schedule(
                 key,
                 clock.nowMs(),

@@ -9,17 +9,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// A group's committed offsets, and its writes that are not committed yet.
 final class GroupOffsets {
-    private final TreeMap<String, TreeMap<Integer, CommittedOffset>> committed = new TreeMap<>();
+    private final NavigableMap<String, NavigableMap<Integer, CommittedOffset>> committed =
+            new TreeMap<>();
 
     /// The number of uncommitted writes of each partition's offset, without zeros. A deletion needs
     /// tombstones for these too, because they come first in the log.
-    private final TreeMap<String, TreeMap<Integer, Integer>> inFlight = new TreeMap<>();
+    private final NavigableMap<String, NavigableMap<Integer, Integer>> inFlight = new TreeMap<>();
 
     /// The numbers of the uncommitted batches.
     private final TreeSet<Long> openWrites = new TreeSet<>();
@@ -60,18 +62,18 @@ final class GroupOffsets {
     }
 
     @Nullable CommittedOffset of(String topic, int partition) {
-        TreeMap<Integer, CommittedOffset> partitions = committed.get(topic);
+        NavigableMap<Integer, CommittedOffset> partitions = committed.get(topic);
         return partitions == null ? null : partitions.get(partition);
     }
 
     /// By topic and partition, both sorted.
-    SortedMap<String, TreeMap<Integer, CommittedOffset>> all() {
+    SortedMap<String, NavigableMap<Integer, CommittedOffset>> all() {
         return Collections.unmodifiableSortedMap(committed);
     }
 
     /// The number of partitions with a committed offset.
     int size() {
-        return committed.values().stream().mapToInt(TreeMap::size).sum();
+        return committed.values().stream().mapToInt(NavigableMap::size).sum();
     }
 
     /// Whether this object holds nothing and can be dropped.
@@ -94,7 +96,7 @@ final class GroupOffsets {
     }
 
     void forget(String topic, int partition) {
-        TreeMap<Integer, CommittedOffset> partitions = committed.get(topic);
+        NavigableMap<Integer, CommittedOffset> partitions = committed.get(topic);
         if (partitions != null) {
             partitions.remove(partition);
             if (partitions.isEmpty()) {
@@ -108,7 +110,7 @@ final class GroupOffsets {
     }
 
     void writeEnded(String topic, int partition) {
-        TreeMap<Integer, Integer> partitions = inFlight.get(topic);
+        NavigableMap<Integer, Integer> partitions = inFlight.get(topic);
         if (partitions != null) {
             partitions.computeIfPresent(partition, (_, count) -> count == 1 ? null : count - 1);
             if (partitions.isEmpty()) {

@@ -143,7 +143,8 @@ final class OffsetRequests {
     /// A commit shows that the member is alive, so its session starts again.
     private void renewSession(@Nullable ClassicGroup group, String memberId) {
         if (group == null
-                || !group.is(ClassicState.STABLE) && !group.is(ClassicState.PREPARING_REBALANCE)) {
+                || (!group.is(ClassicState.STABLE)
+                        && !group.is(ClassicState.PREPARING_REBALANCE))) {
             return;
         }
         ClassicMember member = group.member(memberId);

@@ -128,7 +128,7 @@ record Reconciliation(
     /// Whether the member may still own one of these partitions; true when its heartbeat lists
     /// none.
     private boolean stillOwns(SortedMap<PartitionId, Integer> partitions) {
-        return owned == null || partitions.keySet().stream().anyMatch(owned::contains);
+        return owned == null || partitions.keySet().stream().anyMatch(each -> owned.contains(each));
     }
 
     private ConsumerMember become(

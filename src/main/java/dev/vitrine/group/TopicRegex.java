@@ -5,6 +5,7 @@ import com.google.re2j.PatternSyntaxException;
 
 import org.apache.kafka.common.protocol.Errors;
 
+import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -35,7 +36,7 @@ final class TopicRegex {
             SortedSet<String> regexes, TopicCatalog catalog, long dateMs) {
         SortedMap<String, ResolvedRegex> resolved = new TreeMap<>();
         for (String regex : regexes) {
-            SortedSet<String> topics = new TreeSet<>();
+            NavigableSet<String> topics = new TreeSet<>();
             try {
                 Pattern pattern = Pattern.compile(regex);
                 catalog.names().stream().filter(pattern::matches).forEach(topics::add);

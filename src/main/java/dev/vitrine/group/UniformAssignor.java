@@ -105,7 +105,7 @@ final class UniformAssignor implements Assignor {
             }
             List<PartitionId> free = new ArrayList<>();
             subscribers.keySet().forEach(topic -> free.addAll(spec.all(topic)));
-            free.removeIf(owners::containsKey);
+            free.removeIf(each -> owners.containsKey(each));
             for (var entry : shares.entrySet()) {
                 boolean oneMore = entry.getValue() == least && more > 0;
                 more -= oneMore ? 1 : 0;

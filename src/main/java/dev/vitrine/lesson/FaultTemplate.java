@@ -77,7 +77,7 @@ public final class FaultTemplate {
             } else if (operands.mayNameClient() && isClient(word, symbols)) {
                 parts.add(new Part.Client(word));
             } else if (isPlain(word)
-                    || operands.mayNameApi() && parts.size() == 2 && !isEnd(text, end)) {
+                    || (operands.mayNameApi() && parts.size() == 2 && !isEnd(text, end))) {
                 parts.add(new Part.Word(word));
             } else {
                 Expression node =

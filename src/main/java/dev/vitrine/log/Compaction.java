@@ -322,7 +322,7 @@ public final class Compaction {
     /// Decides which records are kept.
     private final class Filter extends RecordFilter {
         private final Clock clock;
-        private final long deleteRetentionMs;
+        private final long retentionMs;
 
         /// Whether all records of the current batch go.
         private boolean dropsAll;
@@ -330,7 +330,7 @@ public final class Compaction {
         Filter(Clock clock, long deleteRetentionMs) {
             super(clock.dateMs(), deleteRetentionMs);
             this.clock = clock;
-            this.deleteRetentionMs = deleteRetentionMs;
+            this.retentionMs = deleteRetentionMs;
         }
 
         @Override
@@ -374,8 +374,8 @@ public final class Compaction {
         /// run that set the horizon, since that date is in the past.
         private boolean isOver(RecordBatch batch) {
             return batch.deleteHorizonMs().isPresent()
-                    && clock.ageMs(batch.deleteHorizonMs().getAsLong() - deleteRetentionMs)
-                            >= deleteRetentionMs;
+                    && clock.ageMs(batch.deleteHorizonMs().getAsLong() - retentionMs)
+                            >= retentionMs;
         }
     }
 

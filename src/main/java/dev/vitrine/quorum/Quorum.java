@@ -350,7 +350,9 @@ public final class Quorum {
         }
         outbox.expire(nowMs);
         for (int round = 0; round < ROUNDS_MAX; round++) {
-            if (!updateRole(nowMs) & !commitAndApply()) {
+            boolean changed = updateRole(nowMs);
+            changed |= commitAndApply();
+            if (!changed) {
                 break;
             }
         }

@@ -89,8 +89,8 @@ final class QuorumState {
                         case Prospective _, Leader _, Resigned _ -> false;
                     };
         }
-        if (from.votedFor() != NO_NODE && from.votedFor() != to.votedFor()
-                || from.leader() != NO_NODE && from.leader() != to.leader()) {
+        if ((from.votedFor() != NO_NODE && from.votedFor() != to.votedFor())
+                || (from.leader() != NO_NODE && from.leader() != to.leader())) {
             return false;
         }
         return switch (to) {
@@ -134,7 +134,7 @@ final class QuorumState {
             become(usable ? follower(epoch, NO_NODE, leader, nowMs) : unattached(epoch, nowMs));
             return;
         }
-        if (!usable || current.leader() != NO_NODE && current.leader() != leader) {
+        if (!usable || (current.leader() != NO_NODE && current.leader() != leader)) {
             return;
         }
         boolean follows =

@@ -213,6 +213,7 @@ final class LeaderState {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A newer assignment is another object.
     private void propose(List<Integer> isr, Reason why) {
         proposedIsr = List.copyOf(isr);
         replica.emit(

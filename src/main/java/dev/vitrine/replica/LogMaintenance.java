@@ -11,7 +11,7 @@ import dev.vitrine.log.DirtyRange;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.TreeMap;
+import java.util.NavigableMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -33,7 +33,7 @@ final class LogMaintenance {
     private record Run(Partition partition, Compaction compaction) {}
 
     private final Environment env;
-    private final Iterable<TreeMap<Integer, Partition>> partitions;
+    private final Iterable<NavigableMap<Integer, Partition>> partitions;
     private final Supplier<Settings> settings;
     private final DeletedFiles trash;
     private final Consumer<Event> events;
@@ -47,7 +47,7 @@ final class LogMaintenance {
     LogMaintenance(
             int nodeId,
             Environment env,
-            Iterable<TreeMap<Integer, Partition>> partitions,
+            Iterable<NavigableMap<Integer, Partition>> partitions,
             Supplier<Settings> settings,
             Consumer<Event> events) {
         this.nodeId = nodeId;
@@ -107,7 +107,7 @@ final class LogMaintenance {
     private @Nullable Run begin() {
         Partition dirtiest = null;
         DirtyRange most = null;
-        for (TreeMap<Integer, Partition> topic : partitions) {
+        for (NavigableMap<Integer, Partition> topic : partitions) {
             for (Partition partition : topic.values()) {
                 if (!partition.log().config().compacted()) {
                     continue;
@@ -141,7 +141,7 @@ final class LogMaintenance {
     }
 
     private void forEach(Consumer<Partition> action) {
-        for (TreeMap<Integer, Partition> topic : partitions) {
+        for (NavigableMap<Integer, Partition> topic : partitions) {
             topic.values().forEach(action);
         }
     }

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -36,7 +37,7 @@ public final class Replicas {
     private final Function<String, LogConfig> logConfig;
     private final ReplicaConfig config;
     private final IsrPort isrPort;
-    private final TreeMap<String, TreeMap<Integer, Partition>> byTopic = new TreeMap<>();
+    private final NavigableMap<String, NavigableMap<Integer, Partition>> byTopic = new TreeMap<>();
     private final PartitionFolders folders;
     private final Checkpoints checkpoints;
     private final LogMaintenance maintenance;
@@ -99,13 +100,13 @@ public final class Replicas {
 
     /// The partition of a topic on this broker, or null when it has no replica here.
     public @Nullable Partition find(String topic, int partition) {
-        TreeMap<Integer, Partition> partitions = byTopic.get(topic);
+        NavigableMap<Integer, Partition> partitions = byTopic.get(topic);
         return partitions == null ? null : partitions.get(partition);
     }
 
     /// The numbers of a topic's partitions on this broker, if the topic has that id.
     public List<Integer> partitionsOf(String topic, Uuid topicId) {
-        TreeMap<Integer, Partition> partitions = byTopic.get(topic);
+        NavigableMap<Integer, Partition> partitions = byTopic.get(topic);
         return partitions == null
                 ? List.of()
                 : partitions.values().stream()
@@ -115,7 +116,7 @@ public final class Replicas {
     }
 
     /// All partitions, by topic and number.
-    public Collection<TreeMap<Integer, Partition>> byTopic() {
+    public Collection<NavigableMap<Integer, Partition>> byTopic() {
         return Collections.unmodifiableCollection(byTopic.values());
     }
 
@@ -180,7 +181,7 @@ public final class Replicas {
 
     /// Deletes a replica and its log.
     public void delete(String topic, int index) {
-        TreeMap<Integer, Partition> partitions = byTopic.get(topic);
+        NavigableMap<Integer, Partition> partitions = byTopic.get(topic);
         Partition partition = partitions == null ? null : partitions.remove(index);
         if (partitions == null || partition == null) {
             return;
@@ -253,7 +254,7 @@ public final class Replicas {
         }
         if (now >= nextExpiryMs) {
             boolean more = false;
-            for (TreeMap<Integer, Partition> partitions : byTopic.values()) {
+            for (NavigableMap<Integer, Partition> partitions : byTopic.values()) {
                 for (Partition partition : partitions.values()) {
                     more |= partition.expireDelayed();
                 }

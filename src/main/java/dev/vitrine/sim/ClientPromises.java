@@ -122,7 +122,7 @@ final class ClientPromises {
     /// @return its id, counted from 0
     long newRecord(int producer, TopicPartition topicPartition, int acks, boolean idempotent) {
         records.add(new Sent(producer, topicPartition, acks, idempotent));
-        return records.size() - 1;
+        return records.size() - 1L;
     }
 
     /// These records were sent, may be stored, and are sent again with another epoch and sequence.

@@ -38,6 +38,7 @@ final class CommittedLogs {
         void committed(TopicPartition topicPartition, RecordBatch batch);
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // Nobody compares these records.
     private record Batch(long baseOffset, long lastOffset, byte[] bytes) {}
 
     private static final class Log {

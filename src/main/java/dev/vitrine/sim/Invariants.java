@@ -88,6 +88,7 @@ final class Invariants implements World.Observer {
         return coverage;
     }
 
+    @SuppressWarnings("DoNotCallSuggester") // Its job is to throw.
     void broken(String invariant, String words) {
         throw new Violation(invariant, words);
     }

@@ -418,7 +418,7 @@ final class Nemesis {
     private Route route(boolean ofAnApi) {
         LinkEnd from = linkEnd();
         LinkEnd to = linkEnd();
-        if (from.equals(to) || from.isClient() && to.isClient()) {
+        if (from.equals(to) || (from.isClient() && to.isClient())) {
             to = LinkEnd.ANY;
         }
         if (!ofAnApi || random.nextBoolean()) {

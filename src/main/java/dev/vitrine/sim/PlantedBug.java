@@ -264,6 +264,7 @@ enum PlantedBug {
     /// A leader sometimes tells readers an old last stable offset.
     TELLS_OLD_STABLE_OFFSETS(TransactionBugs.OldStableOffsets::new);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The suppliers have no state.
     private final @Nullable Supplier<FaultyNode.MessageChanges> changes;
 
     PlantedBug(@Nullable Supplier<FaultyNode.MessageChanges> changes) {

@@ -90,6 +90,7 @@ final class TransactionBugs {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // Another request may be equal.
         public void responseOut(ApiMessage request, ApiMessage body) {
             if (body instanceof WriteTxnMarkersResponseData answer) {
                 unanswered.stream()

@@ -11,6 +11,7 @@ import dev.vitrine.lesson.Action.ResumeClient;
 import dev.vitrine.lesson.Action.StopClient;
 import dev.vitrine.lesson.Action.Transact;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.RecordRow;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.AddPopovers;
@@ -89,7 +90,7 @@ record InspectorActions(
     public CompletableFuture<?> set(Owner owner, Setting setting, @Nullable String value) {
         String name = setting.name();
         // What a broker reads at its start has no default to return to, only an earlier value.
-        boolean hasBefore = setting.isOwn() || setting.readOnly() && !setting.value().isEmpty();
+        boolean hasBefore = setting.isOwn() || (setting.readOnly() && !setting.value().isEmpty());
         String before = hasBefore ? setting.value() : null;
         return current.attempt(
                 now -> now.perform(new Configure(owner, name, value)),
@@ -123,9 +124,10 @@ record InspectorActions(
         }
         long high = view.highWatermark();
         CompletableFuture<List<RecordRow>> newest = new CompletableFuture<>();
-        current.new LogAccess()
-                .read(id, view.leader(), Math.max(0, high - NEWEST_MAX), NEWEST_MAX)
-                .whenComplete((stretch, failure) -> {
+        Futures.whenDone(
+                current.new LogAccess()
+                        .read(id, view.leader(), Math.max(0, high - NEWEST_MAX), NEWEST_MAX),
+                (stretch, failure) -> {
                     if (failure != null) {
                         // Not thenApply: a dependent future would wrap the exception and hide its
                         // message.

@@ -204,7 +204,7 @@ final class Keys {
             case SPACE, ENTER -> {
                 boolean types = takesSpace(owner) && !"number".equals(owner.getId());
                 boolean presses = isPressed(owner) && !"main-button".equals(owner.getId());
-                yield !types && !presses && (actions.goOnInLesson() || true);
+                yield !types && !presses && done(actions::goOnInLesson);
             }
             case BACK_SPACE -> !isTyping(owner) && done(actions::goBackInLesson);
             case F1 -> done(actions::toggleSheet);
@@ -268,7 +268,7 @@ final class Keys {
                 int digit = isDigit(event) ? digit(event) : -1;
                 yield digit >= 0
                         && (actions.answer(digit)
-                                || digit > 0 && done(() -> actions.selectBroker(digit)));
+                                || (digit > 0 && done(() -> actions.selectBroker(digit))));
             }
         };
     }
@@ -314,7 +314,7 @@ final class Keys {
 
     /// Whether Space types into this node, or opens its list of values.
     private boolean takesSpace(@Nullable Node owner) {
-        return owner instanceof ComboBoxBase<?> box && !box.isEditable()
+        return (owner instanceof ComboBoxBase<?> box && !box.isEditable())
                 ? box.isShowing() || !hasClicked
                 : isTyping(owner);
     }
@@ -326,7 +326,7 @@ final class Keys {
             return owner instanceof MenuButton menu && menu.isShowing();
         }
         return isIn(owner, ButtonBase.class)
-                || owner != null && PRESSED.contains(owner.getAccessibleRole());
+                || (owner != null && PRESSED.contains(owner.getAccessibleRole()));
     }
 
     private static boolean isIn(@Nullable Node owner, Class<? extends Node> kind) {

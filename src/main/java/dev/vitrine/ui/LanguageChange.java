@@ -83,6 +83,7 @@ record LanguageChange(UnaryOperator<String> renewed) {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A text that needs no change is the same object.
     private void renew(WritableValue<String> text) {
         String before = text.getValue();
         String now = before == null ? null : renewed.apply(before);

@@ -195,7 +195,7 @@ final class Cursor {
                 return part(name, type, from, Kind.UNKNOWN, "", "");
             }
             byte b = bytes.get();
-            raw |= (b & 0x7fL) << 7 * i;
+            raw |= (b & 0x7fL) << (7 * i);
             if (b >= 0) {
                 long unsigned = bytesMax == VARINT_BYTES_MAX ? raw & 0xffff_ffffL : raw;
                 number = zigzag ? unsigned >>> 1 ^ -(unsigned & 1) : (int) unsigned;

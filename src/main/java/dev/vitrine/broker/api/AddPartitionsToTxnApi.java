@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartiti
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
+import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -93,7 +94,7 @@ final class AddPartitionsToTxnApi implements Handler {
             boolean verifyOnly,
             AddPartitionsToTxnTopicCollection topics,
             Consumer<AddPartitionsToTxnTopicResultCollection> reply) {
-        TreeSet<TopicPartition> partitions = partitions(topics);
+        NavigableSet<TopicPartition> partitions = partitions(topics);
         TreeMap<TopicPartition, Errors> refused = new TreeMap<>();
         for (TopicPartition partition : partitions) {
             refused.put(partition, refusal(call, partition));
@@ -128,8 +129,9 @@ final class AddPartitionsToTxnApi implements Handler {
         return metadata.image().partition(partition.topic(), partition.partition()).isPresent();
     }
 
-    private static TreeSet<TopicPartition> partitions(AddPartitionsToTxnTopicCollection topics) {
-        TreeSet<TopicPartition> partitions = new TreeSet<>();
+    private static NavigableSet<TopicPartition> partitions(
+            AddPartitionsToTxnTopicCollection topics) {
+        NavigableSet<TopicPartition> partitions = new TreeSet<>();
         for (AddPartitionsToTxnTopic topic : topics) {
             topic.partitions()
                     .forEach(index -> partitions.add(new TopicPartition(topic.name(), index)));

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// DeleteRecords: deletes the records of a partition below an offset (KIP-107).
@@ -109,8 +110,9 @@ public final class DeleteRecordsApi implements Handler {
                         ::cancel);
     }
 
-    private static Map<String, TreeMap<Integer, Long>> offsets(DeleteRecordsRequestData request) {
-        Map<String, TreeMap<Integer, Long>> offsets = new LinkedHashMap<>();
+    private static Map<String, NavigableMap<Integer, Long>> offsets(
+            DeleteRecordsRequestData request) {
+        Map<String, NavigableMap<Integer, Long>> offsets = new LinkedHashMap<>();
         for (DeleteRecordsTopic topic : request.topics()) {
             topic.partitions()
                     .forEach(partition ->

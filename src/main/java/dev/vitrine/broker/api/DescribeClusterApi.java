@@ -24,6 +24,7 @@ public final class DescribeClusterApi implements Handler {
         BROKER,
         CONTROLLER;
 
+        @SuppressWarnings("EnumOrdinal") // The types are in the order of Kafka's ids.
         byte type() {
             return (byte) (ordinal() + 1);
         }

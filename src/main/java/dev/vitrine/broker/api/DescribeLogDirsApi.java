@@ -14,6 +14,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -46,9 +48,9 @@ public final class DescribeLogDirsApi implements Handler {
                         .setLogDir(storage.location())
                         .setTotalBytes(space.totalBytes())
                         .setUsableBytes(space.usableBytes());
-        @Nullable TreeMap<String, TreeSet<Integer>> asked =
+        @Nullable NavigableMap<String, NavigableSet<Integer>> asked =
                 asked(call.body(DescribeLogDirsRequestData.class));
-        for (TreeMap<Integer, Partition> partitions : replicas.byTopic()) {
+        for (NavigableMap<Integer, Partition> partitions : replicas.byTopic()) {
             String name = partitions.firstEntry().getValue().assignment().topic();
             DescribeLogDirsTopic topic = new DescribeLogDirsTopic().setName(name);
             partitions.forEach((index, partition) -> {
@@ -65,12 +67,12 @@ public final class DescribeLogDirsApi implements Handler {
         call.reply(body);
     }
 
-    private static @Nullable TreeMap<String, TreeSet<Integer>> asked(
+    private static @Nullable NavigableMap<String, NavigableSet<Integer>> asked(
             DescribeLogDirsRequestData request) {
         if (request.topics() == null) {
             return null;
         }
-        TreeMap<String, TreeSet<Integer>> asked = new TreeMap<>();
+        NavigableMap<String, NavigableSet<Integer>> asked = new TreeMap<>();
         for (DescribableLogDirTopic topic : request.topics()) {
             asked.computeIfAbsent(topic.topic(), name -> new TreeSet<>())
                     .addAll(topic.partitions());

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 
 /// The partitions of one fetch, and which of them its answer contains: all partitions in the
 /// request, or in a session those that have changed.
@@ -74,7 +75,7 @@ final class FetchScope {
             FetchRequestData request,
             boolean byId,
             boolean fromFollower) {
-        LinkedHashMap<FetchSession.Key, FetchSession.Entry> named = named(metadata, request);
+        SequencedMap<FetchSession.Key, FetchSession.Entry> named = named(metadata, request);
         int epoch = request.sessionEpoch();
         if (epoch == FetchSessions.FULL || epoch == FetchSessions.FINAL) {
             sessions.remove(request.sessionId());
@@ -112,9 +113,9 @@ final class FetchScope {
     }
 
     /// The partitions in a request. If one occurs several times, the last one counts.
-    private static LinkedHashMap<FetchSession.Key, FetchSession.Entry> named(
+    private static SequencedMap<FetchSession.Key, FetchSession.Entry> named(
             MetadataView metadata, FetchRequestData request) {
-        LinkedHashMap<FetchSession.Key, FetchSession.Entry> named = new LinkedHashMap<>();
+        SequencedMap<FetchSession.Key, FetchSession.Entry> named = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition asked : topic.partitions()) {
                 FetchSession.Key key = FetchSession.Key.of(topic, asked);
@@ -158,7 +159,7 @@ final class FetchScope {
     /// partition, and over time all of them appear.
     static RequestSummary.About about(
             FetchSession session, MetadataView metadata, FetchRequestData request) {
-        LinkedHashMap<FetchSession.Key, FetchSession.Entry> about = new LinkedHashMap<>();
+        SequencedMap<FetchSession.Key, FetchSession.Entry> about = new LinkedHashMap<>();
         session.entries().forEach(entry -> about.put(entry.key(), entry));
         named(metadata, request).forEach((key, entry) -> about.putIfAbsent(key, entry));
         forgotten(request).forEach(key -> about.remove(key));

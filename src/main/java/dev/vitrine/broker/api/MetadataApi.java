@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -123,7 +124,7 @@ public final class MetadataApi implements Handler {
             MetadataRequestData request,
             @Nullable List<MetadataRequestTopic> asked) {
         List<MetadataResponseTopic> unknownIds = new ArrayList<>();
-        SortedSet<String> names = new TreeSet<>();
+        NavigableSet<String> names = new TreeSet<>();
         if (asked == null) {
             names.addAll(metadata.image().topicNames());
         } else if (asked.stream().anyMatch(MetadataApi::hasId)) {

@@ -48,7 +48,7 @@ final class TransactionCheck {
         boolean adds = client == Client.LEAVES_ADDING;
         long producerId = claim.producerId();
         PartitionLog log = partition.log();
-        if (!adds && !isEnabled() || log.isInTransaction(producerId, claim.epoch())) {
+        if ((!adds && !isEnabled()) || log.isInTransaction(producerId, claim.epoch())) {
             then.accept(Errors.NONE);
             return;
         }

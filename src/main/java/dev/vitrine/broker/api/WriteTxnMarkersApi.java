@@ -14,6 +14,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -35,7 +36,7 @@ public final class WriteTxnMarkersApi implements Handler {
 
     @Override
     public void handle(ApiRequest call) {
-        TreeMap<Long, TreeMap<TopicPartition, Errors>> results = new TreeMap<>();
+        NavigableMap<Long, NavigableMap<TopicPartition, Errors>> results = new TreeMap<>();
         Countdown open = new Countdown(() -> call.reply(answer(results)));
         for (WritableTxnMarker asked : call.body(WriteTxnMarkersRequestData.class).markers()) {
             Marker marker =
@@ -70,10 +71,10 @@ public final class WriteTxnMarkersApi implements Handler {
     }
 
     private static WriteTxnMarkersResponseData answer(
-            SortedMap<Long, TreeMap<TopicPartition, Errors>> results) {
+            SortedMap<Long, NavigableMap<TopicPartition, Errors>> results) {
         WriteTxnMarkersResponseData body = new WriteTxnMarkersResponseData();
         results.forEach((producerId, partitions) -> {
-            TreeMap<String, WritableTxnMarkerTopicResult> topics = new TreeMap<>();
+            NavigableMap<String, WritableTxnMarkerTopicResult> topics = new TreeMap<>();
             partitions.forEach((partition, error) ->
                     topics.computeIfAbsent(
                                     partition.topic(),

@@ -3,7 +3,6 @@ package dev.vitrine.lesson.expression;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.expression.Expression.Argument;
 import dev.vitrine.lesson.expression.Expression.Operator;
-import dev.vitrine.lesson.expression.Value.Type;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
@@ -52,7 +51,7 @@ public final class ExpressionReader {
 
     /// Parses a condition.
     public static Expression condition(String source, Json.Str from, SymbolTable symbols) {
-        return whole(source, from, symbols, Type.TRUTH);
+        return whole(source, from, symbols, Value.Type.TRUTH);
     }
 
     /// Parses an expression of any type, for a `let`.
@@ -70,12 +69,13 @@ public final class ExpressionReader {
                 .partition(0, from.text());
     }
 
-    public static Expression whole(String source, Json.Str from, SymbolTable symbols, Type type) {
+    public static Expression whole(
+            String source, Json.Str from, SymbolTable symbols, Value.Type type) {
         return whole(source, from.at().plus(1), from.text(), symbols, type);
     }
 
     public static Expression whole(
-            String source, Json.At at, String text, SymbolTable symbols, Type... types) {
+            String source, Json.At at, String text, SymbolTable symbols, Value.Type... types) {
         ExpressionReader reader = new ExpressionReader(source, at, text, symbols);
         Expression read = reader.readCondition();
         reader.expectEnd();
@@ -115,7 +115,7 @@ public final class ExpressionReader {
             return parts.getFirst();
         }
         for (Expression each : parts) {
-            expectType(start, each, Type.TRUTH);
+            expectType(start, each, Value.Type.TRUTH);
         }
         return joined.apply(List.copyOf(parts));
     }
@@ -136,7 +136,7 @@ public final class ExpressionReader {
         int start = position;
         if (takeWord("not")) {
             Expression what = nested(start, this::readPart);
-            expectType(start, what, Type.TRUTH);
+            expectType(start, what, Value.Type.TRUTH);
             return new Expression.Not(what);
         }
         Expression left = readTerm();
@@ -152,13 +152,14 @@ public final class ExpressionReader {
     }
 
     private void checkComparable(int where, Expression left, Operator operator, Expression right) {
-        boolean numbers = left.type() == Type.NUMBER && right.type() == Type.NUMBER;
-        boolean sets = left.type() == Type.NUMBERS && right.type() == Type.NUMBERS;
+        boolean numbers = left.type() == Value.Type.NUMBER && right.type() == Value.Type.NUMBER;
+        boolean sets = left.type() == Value.Type.NUMBERS && right.type() == Value.Type.NUMBERS;
         boolean legal =
                 switch (operator) {
                     case EQUAL, UNEQUAL -> numbers || sets;
                     case LESS, MORE, AT_LEAST, AT_MOST -> numbers;
-                    case IN -> left.type() == Type.NUMBER && right.type() == Type.NUMBERS;
+                    case IN ->
+                            left.type() == Value.Type.NUMBER && right.type() == Value.Type.NUMBERS;
                 };
         if (!legal) {
             throw wrong(
@@ -192,10 +193,10 @@ public final class ExpressionReader {
             if (!plus && !take("-")) {
                 return sum;
             }
-            expectType(start, sum, Type.NUMBER);
+            expectType(start, sum, Value.Type.NUMBER);
             int rightAt = position;
             Expression right = readFactor();
-            expectType(rightAt, right, Type.NUMBER);
+            expectType(rightAt, right, Value.Type.NUMBER);
             sum = new Expression.Sum(sum, !plus, right);
         }
     }
@@ -212,7 +213,7 @@ public final class ExpressionReader {
             return inside;
         }
         if (position < text.length() && Character.isDigit(text.charAt(position))) {
-            return new Expression.Constant(Value.of(readNumber()), Type.NUMBER);
+            return new Expression.Constant(Value.of(readNumber()), Value.Type.NUMBER);
         }
         String word = readWord();
         if (word.isEmpty()) {
@@ -226,9 +227,9 @@ public final class ExpressionReader {
             return readCall(start, word);
         }
         if (word.equals("none")) {
-            return new Expression.Constant(Value.of(Value.NONE), Type.NUMBER);
+            return new Expression.Constant(Value.of(Value.NONE), Value.Type.NUMBER);
         }
-        Type type = symbols.lets().get(word);
+        Value.Type type = symbols.lets().get(word);
         if (type == null) {
             throw unknownName(start, word);
         }
@@ -259,7 +260,7 @@ public final class ExpressionReader {
             expect("}");
         }
         return new Expression.Constant(
-                new Value.Numbers(Collections.unmodifiableSortedSet(values)), Type.NUMBERS);
+                new Value.Numbers(Collections.unmodifiableSortedSet(values)), Value.Type.NUMBERS);
     }
 
     private long readNumber() {
@@ -377,7 +378,7 @@ public final class ExpressionReader {
 
     private void checkBroker(int where, Function.Parameter parameter, Expression computed) {
         if (parameter == Function.Parameter.BROKER
-                && computed instanceof Expression.Constant(Value.Number(long broker), Type _)
+                && computed instanceof Expression.Constant(Value.Number(long broker), Value.Type _)
                 && (broker < 1 || broker > symbols.lastNode())) {
             throw wrong(
                     where,
@@ -415,7 +416,7 @@ public final class ExpressionReader {
 
     // ---- characters ----------------------------------------------------------------------------
 
-    private void expectType(int where, Expression found, Type type) {
+    private void expectType(int where, Expression found, Value.Type type) {
         if (found.type() != type) {
             throw wrong(where, "this is " + found.type().words + ", but it must be " + type.words);
         }

@@ -161,7 +161,7 @@ public final class ActionReader {
                 brokers.add(SchemaFields.integer(source, broker, 1, symbols.lastNode()));
             }
             if (new TreeSet<>(brokers).size() < brokers.size()
-                    || !all.isEmpty() && all.getFirst().size() != brokers.size()) {
+                    || (!all.isEmpty() && all.getFirst().size() != brokers.size())) {
                 throw new LessonFileException(
                         source,
                         each.at(),
@@ -294,6 +294,7 @@ public final class ActionReader {
         return new Output(topic, fields.text("transactionalId", ""));
     }
 
+    @SuppressWarnings("EnumOrdinal") // COMMITS has the order of the constants.
     private static Commit commit(SchemaFields fields) {
         String words = fields.oneOf("commit", Commit.AUTO.text());
         return Commit.values()[COMMITS.indexOf(words)];

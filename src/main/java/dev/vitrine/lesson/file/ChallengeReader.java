@@ -57,7 +57,7 @@ final class ChallengeReader {
         return new Challenge(
                 List.copyOf(mayChange.values()),
                 fields.texts("hints"),
-                solution(fields, mayChange, topology, symbols),
+                solution(fields, mayChange, topology),
                 fields.text("success", ""));
     }
 
@@ -86,7 +86,7 @@ final class ChallengeReader {
         }
         ChangeableSetting read =
                 new ChangeableSetting(owner, name, setting, fields.scalars("values"));
-        read.values().forEach(value -> check(read, value, topology, symbols, fields, "values"));
+        read.values().forEach(value -> check(read, value, topology, fields, "values"));
         return read;
     }
 
@@ -145,7 +145,6 @@ final class ChallengeReader {
             ChangeableSetting setting,
             String value,
             Topology topology,
-            SymbolTable symbols,
             SchemaFields fields,
             String field) {
         try {
@@ -180,17 +179,14 @@ final class ChallengeReader {
     }
 
     private Map<String, String> solution(
-            SchemaFields fields,
-            Map<String, ChangeableSetting> mayChange,
-            Topology topology,
-            SymbolTable symbols) {
+            SchemaFields fields, Map<String, ChangeableSetting> mayChange, Topology topology) {
         Map<String, String> solution = new LinkedHashMap<>();
         if (fields.has("solution")) {
             solution.putAll(ChallengeSolution.read(source, fields.required("solution"), mayChange));
             solution.forEach((key, value) -> {
                 ChangeableSetting setting = mayChange.get(key);
                 if (setting != null) {
-                    check(setting, value, topology, symbols, fields, "solution");
+                    check(setting, value, topology, fields, "solution");
                 }
             });
         }

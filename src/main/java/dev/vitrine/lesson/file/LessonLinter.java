@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -152,9 +153,8 @@ final class LessonLinter {
                 if (here instanceof Json.Arr(Json.At _, List<Json> items)
                         && next instanceof Integer item) {
                     here = items.get(item);
-                } else if (here instanceof Json.Obj object
-                        && object.fields().get(next) instanceof Json.Field field) {
-                    here = field.value();
+                } else if (here instanceof Json.Obj object && object.fields().containsKey(next)) {
+                    here = Objects.requireNonNull(object.fields().get(next)).value();
                 }
             }
             return here.at();
@@ -342,9 +342,9 @@ final class LessonLinter {
     }
 
     private static boolean restarts(Action action) {
-        return action instanceof Action.Configure configure && configure.restartsBrokers()
-                || action instanceof Action.Break(FaultTemplate fault)
-                        && fault.toString().startsWith("restart ");
+        return (action instanceof Action.Configure configure && configure.restartsBrokers())
+                || (action instanceof Action.Break(FaultTemplate fault)
+                        && fault.toString().startsWith("restart "));
     }
 
     // ---- names ---------------------------------------------------------------------------------

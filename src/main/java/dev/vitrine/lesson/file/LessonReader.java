@@ -74,7 +74,8 @@ public final class LessonReader {
         Topology topology = topology(fields.required("topology"));
         List<Chapter> chapters = new ArrayList<>();
         Challenge challenge = null;
-        if (fields.value("challenge") instanceof Json posed) {
+        Json posed = fields.value("challenge");
+        if (posed != null) {
             ChallengeReader reader = new ChallengeReader(source, actions, steps);
             challenge = reader.challenge(posed, topology, symbols);
             chapters.add(reader.test(posed, symbols));

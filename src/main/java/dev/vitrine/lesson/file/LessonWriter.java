@@ -154,7 +154,8 @@ public final class LessonWriter {
             write(json.putObject("ask"), question);
         }
         text(json, "yourTurn", step.guidance().turn());
-        if (step.guidance().turnUntil() instanceof ParsedExpression until) {
+        ParsedExpression until = step.guidance().turnUntil();
+        if (until != null) {
             json.put("yourTurnUntil", until.toString());
         }
         each(json, "act", step.actions(), LessonWriter::write);

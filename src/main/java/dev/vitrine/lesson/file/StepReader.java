@@ -59,11 +59,10 @@ final class StepReader {
         for (Json each : fields.list("wait")) {
             waits.add(waitFor(each, symbols));
         }
+        Json look = fields.value("look");
         return new Step(
                 fields.text("narrate", ""),
-                fields.value("look") instanceof Json look
-                        ? directives.look(look, symbols)
-                        : ViewDirective.UNCHANGED,
+                look != null ? directives.look(look, symbols) : ViewDirective.UNCHANGED,
                 lets,
                 question,
                 List.copyOf(acts),
@@ -95,7 +94,8 @@ final class StepReader {
                 .filter(step::has)
                 .map(step::string)
                 .forEach(all::add);
-        if (step.value("ask") instanceof Json ask) {
+        Json ask = step.value("ask");
+        if (ask != null) {
             SchemaFields question = SchemaFields.of(source, ObjectSchema.QUESTION, ask);
             all.add(question.string("question"));
             for (Json choice : question.list("choices")) {

@@ -42,6 +42,7 @@ public final class StepSkip extends ForwardingAudience {
         return listener;
     }
 
+    @SuppressWarnings("ReferenceEquality") // An audience has no value to compare.
     private void arrive() {
         if (listener != user) {
             listener = user;
@@ -59,7 +60,7 @@ public final class StepSkip extends ForwardingAudience {
     public void onChapter(int number, Chapter content) {
         current = number;
         currentStep = 0;
-        if (number > chapter || number == chapter && step == 1) {
+        if (number > chapter || (number == chapter && step == 1)) {
             arrive();
         }
         user.onChapter(number, content);

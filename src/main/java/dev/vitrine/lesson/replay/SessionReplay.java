@@ -165,7 +165,7 @@ public final class SessionReplay {
                 Fault fault = template.fault();
                 isHolding =
                         fault instanceof Fault.Hold
-                                || isHolding && !(fault instanceof Fault.Release);
+                                || (isHolding && !(fault instanceof Fault.Release));
                 yield List.of(byRoute(entry, past));
             }
             case Action.PauseClient _,

@@ -56,7 +56,7 @@ final class ClientInvariants {
 
         private static boolean isConsistent(GroupStep step, String assignor) {
             return step.protocol() == GroupProtocol.CONSUMER
-                    || step.state() == GroupState.STABLE && ASSIGNORS.contains(assignor);
+                    || (step.state() == GroupState.STABLE && ASSIGNORS.contains(assignor));
         }
 
         private void changed(Event.GroupChanged e) {

@@ -156,8 +156,8 @@ final class PartitionInvariants {
                             .put(identities.partition(e.node(), e.topic(), e.partition()), e);
             require(
                     before == null
-                            || before.leaderEpoch() <= e.leaderEpoch()
-                                    && before.partitionEpoch() <= e.partitionEpoch(),
+                            || (before.leaderEpoch() <= e.leaderEpoch()
+                                    && before.partitionEpoch() <= e.partitionEpoch()),
                     e.atMs(),
                     new Subject.OfPartition(e.topic(), e.partition()),
                     () ->

@@ -5,6 +5,7 @@ import dev.vitrine.projection.snapshot.Subject;
 
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// Invariants of the metadata quorum.
@@ -18,7 +19,7 @@ final class QuorumInvariants {
         return List.of(new OneController(disks), new OneOrder(disks));
     }
 
-    private static <V> void limit(TreeMap<?, V> remembered) {
+    private static <V> void limit(NavigableMap<?, V> remembered) {
         if (remembered.size() > REMEMBERED_MAX) {
             remembered.pollFirstEntry();
         }
@@ -26,7 +27,7 @@ final class QuorumInvariants {
 
     private static final class OneController extends InvariantCheck {
         private final QuorumDurability disks;
-        private final TreeMap<Integer, Integer> byEpoch = new TreeMap<>();
+        private final NavigableMap<Integer, Integer> byEpoch = new TreeMap<>();
 
         OneController(QuorumDurability disks) {
             super(
@@ -61,7 +62,7 @@ final class QuorumInvariants {
 
     private static final class OneOrder extends InvariantCheck {
         private final QuorumDurability disks;
-        private final TreeMap<Long, Applied> byOffset = new TreeMap<>();
+        private final NavigableMap<Long, Applied> byOffset = new TreeMap<>();
         private final Map<Integer, Long> last = new TreeMap<>();
 
         private record Applied(int node, int epoch, String text) {}
@@ -99,7 +100,8 @@ final class QuorumInvariants {
                 limit(byOffset);
             }
             boolean inOrder = before == null || e.offset() > before;
-            boolean same = first == null || first.epoch == e.term() && first.text.equals(e.words());
+            boolean same =
+                    first == null || (first.epoch == e.term() && first.text.equals(e.words()));
             if (!same && !disks.promises()) {
                 disks.lost();
                 byOffset.put(e.offset(), new Applied(e.node(), e.term(), e.words()));

@@ -23,6 +23,7 @@ final class Damage {
     private Damage() {}
 
     /// @return areas that do not overlap, or null to repaint everything
+    @SuppressWarnings("ReferenceEquality") // The same object needs no deep comparison.
     static @Nullable List<Box> between(List<Shape> before, List<Shape> now) {
         if (before == now) {
             return List.of();
@@ -44,6 +45,7 @@ final class Damage {
         return damaged.size() > SHAPES_MAX ? null : merged(damaged);
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same object needs no deep comparison.
     private static boolean isSame(Shape one, Shape other) {
         return one == other || one.equals(other);
     }

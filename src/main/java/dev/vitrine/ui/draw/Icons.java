@@ -36,7 +36,10 @@ final class Icons {
             case RESTART -> {
                 g.setFont(Typeface.SEMIBOLD.at(RESTART_SIZE));
                 g.setTextAlign(TextAlignment.CENTER);
-                g.fillText(RESTART_SIGN, Math.round(x), Math.round(y + RESTART_SIZE * 0.34));
+                g.fillText(
+                        RESTART_SIGN,
+                        (double) Math.round(x),
+                        (double) Math.round(y + RESTART_SIZE * 0.34));
                 g.setTextAlign(TextAlignment.LEFT);
             }
             case DASH -> g.strokeLine(x - 2.5, y, x + 2.5, y);

@@ -70,9 +70,9 @@ final class FewColors {
     }
 
     private static long distance(int one, int other) {
-        long red = (one >> 16 & 0xff) - (other >> 16 & 0xff);
-        long green = (one >> 8 & 0xff) - (other >> 8 & 0xff);
-        long blue = (one & 0xff) - (other & 0xff);
+        long red = (long) (one >> 16 & 0xff) - (other >> 16 & 0xff);
+        long green = (long) (one >> 8 & 0xff) - (other >> 8 & 0xff);
+        long blue = (long) (one & 0xff) - (other & 0xff);
         return red * red + green * green + blue * blue;
     }
 

@@ -112,6 +112,7 @@ final class PictureView extends Region {
         double left = part.x() - beside;
         stage.setClip(new Rectangle(left, part.y(), shown, part.height()));
         stage.relocate(
-                Math.round(((room - shown) / 2 - left) * times), -Math.round(part.y() * times));
+                (double) Math.round(((room - shown) / 2 - left) * times),
+                (double) -Math.round(part.y() * times));
     }
 }

@@ -103,7 +103,7 @@ public final class FrameText {
     private static int version(byte @Nullable [] request) {
         return request == null || request.length < VERSION_TO
                 ? 0
-                : (request[2] & 0xff) << 8 | request[VERSION_TO - 1] & 0xff;
+                : (request[2] & 0xff) << 8 | (request[VERSION_TO - 1] & 0xff);
     }
 
     private static String behind(Held frame, FrameTraffic traffic) {

@@ -21,6 +21,7 @@ final class LeaderChanges {
     private final Map<TopicPartition, Change> changes = new HashMap<>();
     private Snapshot before = Snapshot.EMPTY;
 
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     void observe(Snapshot snapshot) {
         if (snapshot.topics() == before.topics()) {
             return;

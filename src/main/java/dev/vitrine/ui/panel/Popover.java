@@ -63,7 +63,7 @@ final class Popover {
 
     private static boolean isIn(Node node, @Nullable Node parent) {
         for (Node each = node; each != null; each = each.getParent()) {
-            if (each == parent) {
+            if (each.equals(parent)) {
                 return true;
             }
         }

@@ -7,6 +7,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.Inspection.Table;
 import dev.vitrine.ui.model.RecordRow;
 import dev.vitrine.ui.model.TransactionPart;
@@ -106,8 +107,9 @@ final class RecordsPart extends VBox {
         }
         reading = true;
         rest.playFromStart();
-        reader.apply(id)
-                .whenComplete((rows, failure) -> {
+        Futures.whenDone(
+                reader.apply(id),
+                (rows, failure) -> {
                     if (id.equals(shown)) {
                         reading = false;
                         showRead(rows, failure);

@@ -3,6 +3,7 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.SettingRows;
 import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.workload.Administrator.Owner;
@@ -69,7 +70,7 @@ final class SettingsPart extends VBox {
         /// Whether the user is typing and has not pressed Enter since.
         boolean isOpen() {
             return field.getScene() != null
-                    && field.getScene().getFocusOwner() == field
+                    && field.equals(field.getScene().getFocusOwner())
                     && !field.getText().equals(given);
         }
 
@@ -132,8 +133,9 @@ final class SettingsPart extends VBox {
         if (of == null) {
             return;
         }
-        actions.settings(of)
-                .whenComplete((found, failure) -> {
+        Futures.whenDone(
+                actions.settings(of),
+                (found, failure) -> {
                     if (of.equals(owner)) {
                         settings = found == null ? List.of() : found;
                         if (failure != null) {
@@ -221,8 +223,9 @@ final class SettingsPart extends VBox {
             return;
         }
         int mine = ++changes;
-        actions.set(of, setting, value)
-                .whenComplete((done, failure) -> {
+        Futures.whenDone(
+                actions.set(of, setting, value),
+                (done, failure) -> {
                     if (of.equals(owner)) {
                         if (failure == null) {
                             if (mine == changes) {

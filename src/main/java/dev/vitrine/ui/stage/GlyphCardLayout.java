@@ -169,7 +169,8 @@ final class GlyphCardLayout {
                     brokers.x()
                             + (i % arrangement.columns())
                                     * (arrangement.cardWidth() + RowCardLayout.GAP_X);
-            double y = top + (i / arrangement.columns()) * (height + GAP_Y);
+            int line = i / arrangement.columns();
+            double y = top + line * (height + GAP_Y);
             cards.add(new Box(Math.round(x), Math.round(y), arrangement.cardWidth(), height));
         }
         return new Cards(

@@ -335,8 +335,8 @@ final class LessonClients {
 
     private static boolean isOf(String topic, Subject thing) {
         return thing.equals(new Subject.OfTopic(topic))
-                || thing instanceof Subject.OfPartition partition
-                        && partition.topic().equals(topic);
+                || (thing instanceof Subject.OfPartition partition
+                        && partition.topic().equals(topic));
     }
 
     private boolean isAskedAbout(Subject thing) {

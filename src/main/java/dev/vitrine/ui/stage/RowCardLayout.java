@@ -113,7 +113,8 @@ record RowCardLayout(
         List<Box> cards = new ArrayList<>();
         for (int i = 0; i < load.brokers(); i++) {
             double x = brokers.x() + (i % columns) * (cardWidth + GAP_X);
-            double y = top + (i / columns) * (cardHeight + gap);
+            int line = i / columns;
+            double y = top + line * (cardHeight + gap);
             cards.add(new Box(Math.round(x), Math.round(y), cardWidth, cardHeight));
         }
         return new Cards(List.copyOf(cards), header, pitch, 1, fitting, foot);

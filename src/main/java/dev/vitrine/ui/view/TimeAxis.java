@@ -28,7 +28,11 @@ public record TimeAxis(
     }
 
     /// Like [#x], but at an edge for times that the axis does not show.
-    public double clampedX(double ms) {
+    public double x(long ms) {
+        return x((double) ms);
+    }
+
+    public double clampedX(long ms) {
         return Math.clamp(x(ms), left, right);
     }
 
@@ -49,7 +53,7 @@ public record TimeAxis(
     }
 
     /// Whether any part of a time span is on the axis.
-    public boolean shows(double spanFromMs, double spanToMs) {
+    public boolean shows(long spanFromMs, long spanToMs) {
         return spanToMs >= fromMs && spanFromMs <= toMs;
     }
 

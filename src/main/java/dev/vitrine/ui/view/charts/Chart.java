@@ -162,7 +162,7 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
     private void pins(TextCanvas canvas, Axis axis, Box plot) {
         Tint tint = Tint.of(Ink.FAINT);
         for (Pin pin : axis.pins) {
-            double x = axis.x(pin.atMs, plot);
+            double x = axis.x((double) pin.atMs, plot);
             canvas.drawing.add(
                     new Shape.Path(
                             List.of(x, x),
@@ -192,7 +192,7 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         List<double[]> taken = new ArrayList<>();
         for (Pin pin : order) {
             double width = canvas.drawing.width(pin.text, TextStyle.SMALL);
-            double x = Math.max(left, Math.min(axis.x(pin.atMs, plot), right - width));
+            double x = Math.max(left, Math.min(axis.x((double) pin.atMs, plot), right - width));
             if (x + width <= right
                     && taken.stream()
                             .noneMatch(t -> x < t[1] + APART && t[0] - APART < x + width)) {
@@ -213,8 +213,8 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         int size = axis.data.size();
         for (int i = 0; i < size; i += together) {
             List<Second> column = axis.data.subList(i, Math.min(size, i + together));
-            double x = axis.x(column.getFirst().startMs(), plot);
-            double right = axis.x(column.getLast().startMs() + span, plot);
+            double x = axis.x((double) column.getFirst().startMs(), plot);
+            double right = axis.x((double) column.getLast().startMs() + span, plot);
             Box box = new Box(x, plot.y(), right - x, plot.height());
             canvas.fact(
                     "reading-" + id + "-" + column.getFirst().startMs(),
@@ -256,7 +256,7 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
                     say(
                             "%s\n%s ago. Click to see why.",
                             pin.text, NumberFormats.duration(axis.toMs - pin.atMs)),
-                    new Box(axis.x(pin.atMs, plot) - 3, plot.y(), 6, plot.height() + 6));
+                    new Box(axis.x((double) pin.atMs, plot) - 3, plot.y(), 6, plot.height() + 6));
         }
     }
 }

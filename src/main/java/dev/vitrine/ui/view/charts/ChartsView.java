@@ -86,6 +86,7 @@ public final class ChartsView implements View {
             Palette palette,
             Locale language,
             Drawing drawing) {
+        @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
         boolean isOf(DrawingInput input, Window now) {
             return metrics == input.snapshot().diagnostics().metrics()
                     && changes == input.snapshot().diagnostics().changes()
@@ -162,6 +163,7 @@ public final class ChartsView implements View {
     }
 
     @Override
+    @SuppressWarnings("EnumOrdinal") // The windows are in the order of their length.
     public boolean moved(Gesture gesture) {
         if (gesture.kind() != Gesture.Kind.ZOOM || gesture.dy() == 0) {
             return false;
@@ -220,7 +222,8 @@ public final class ChartsView implements View {
         double height = Math.clamp((input.height() - TOP) / rows, HEIGHT_MIN, HEIGHT_MAX);
         for (int i = 0; i < charts.size(); i++) {
             double x = TextCanvas.MARGIN + i % columns * (width + TextCanvas.GAP);
-            double y = TOP + i / columns * height;
+            int line = i / columns;
+            double y = TOP + line * height;
             charts.get(i).draw(canvas, new Box(x, y, width, height - 8), axis);
         }
         double bottom = all(canvas, TOP + rows * height + 10);
@@ -235,7 +238,8 @@ public final class ChartsView implements View {
         double width = Math.min(room / columns, CELL_WIDTH * 1.3);
         for (int i = 0; i < metrics.size(); i++) {
             double x = TextCanvas.MARGIN - 7 + i % columns * width;
-            double y = top + 22 + i / columns * (MetricCells.HEIGHT + 2);
+            int line = i / columns;
+            double y = top + 22 + line * (MetricCells.HEIGHT + 2);
             MetricCells.cell(canvas, metrics.get(i), x, y, width - 8);
         }
         int rows = (metrics.size() + columns - 1) / columns;

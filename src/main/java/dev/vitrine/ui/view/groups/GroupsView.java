@@ -141,6 +141,7 @@ public final class GroupsView implements View {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
         GroupView group = group(input.snapshot(), input.selection());

@@ -168,6 +168,7 @@ public final class LedgerView implements View {
             RecordHighlight highlight,
             Palette palette,
             Locale language) {
+        @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
         boolean isSame(Seen other) {
             return book == other.book
                     && clients == other.clients

@@ -79,7 +79,8 @@ public final class CompactLogsView implements DrawingSource {
         cache.turnTo(partition.id());
         for (ReplicaComparison.Row row : comparison.rows()) {
             // Only a record says to which transaction it belongs.
-            if (row.log() instanceof ReplicaView log && !log.transactions().isEmpty()) {
+            ReplicaView log = row.log();
+            if (log != null && !log.transactions().isEmpty()) {
                 cache.want(log, row.up(), window.from(), window.to());
             }
         }

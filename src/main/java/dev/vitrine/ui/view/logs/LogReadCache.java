@@ -2,6 +2,7 @@ package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LogRange;
 import dev.vitrine.ui.model.RecordRow;
 
@@ -109,8 +110,9 @@ final class LogReadCache {
         long askedAt = nanos.getAsLong();
         reading.asking = true;
         TopicPartition asked = log.id();
-        port.read(asked, log.node(), ask, (int) Math.max(1, end - ask))
-                .whenComplete((stretch, failure) -> {
+        Futures.whenDone(
+                port.read(asked, log.node(), ask, (int) Math.max(1, end - ask)),
+                (stretch, failure) -> {
                     reading.asking = false;
                     if (!asked.equals(id) || byNode.get(log.node()) != reading) {
                         return;

@@ -235,7 +235,7 @@ record LogsDrawing(
                 new DrawnElement(
                         "log-" + row.node(),
                         DrawnElement.Role.REPLICA,
-                        (say("broker %s %s", row.node(), sign)).strip(),
+                        say("broker %s %s", row.node(), sign).strip(),
                         row.part().name(),
                         tip(row),
                         box,

@@ -228,6 +228,7 @@ public final class LogsView implements View {
             Locale language,
             long readings,
             long looks) {
+        @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
         boolean isSame(Seen other) {
             return partition == other.partition
                     && nodes == other.nodes
@@ -287,6 +288,7 @@ public final class LogsView implements View {
     }
 
     /// Scrolls to new highlighted records.
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     private boolean reveals(RecordHighlight next, ReplicaComparison comparison) {
         List<Range> ranges = next.of(comparison.partition().id());
         if (next == highlight) {

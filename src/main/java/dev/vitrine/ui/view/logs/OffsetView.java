@@ -62,7 +62,7 @@ final class OffsetView {
     private void scrollBy(double columns) {
         double from = follows ? shown.from() : first;
         long last = lastFirst(shown.columns());
-        first = Math.clamp(from + columns, start, Math.max(start, last));
+        first = Math.clamp(from + columns, (double) start, (double) Math.max(start, last));
         follows = columns > 0 && first >= last;
     }
 
@@ -80,7 +80,7 @@ final class OffsetView {
                         Math.max(0, (long) first),
                         Math.max(1, (int) (width / next)));
         if (!follows) {
-            first = Math.max(start, first);
+            first = Math.max((double) start, first);
         }
     }
 

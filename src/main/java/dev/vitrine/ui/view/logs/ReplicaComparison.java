@@ -91,6 +91,7 @@ record ReplicaComparison(
         LOST
     }
 
+    @SuppressWarnings("ReferenceEquality") // The leader's log is one of the logs.
     static ReplicaComparison of(Snapshot snapshot, PartitionView partition) {
         ReplicaView leader = partition.log(partition.leader());
         List<Row> rows = new ArrayList<>();

@@ -46,6 +46,8 @@ final class MetadataRecordList {
         return VoteList.more(canvas, records.size() - shown, x, y, width);
     }
 
+    // The text is a key of the translations.
+    @SuppressWarnings("StringConcatToTextBlock")
     private static void record(
             TextCanvas canvas, QuorumStatus.Record record, double x, double y, double width) {
         @Nullable Subject about = TextCanvas.selectable(record.about());

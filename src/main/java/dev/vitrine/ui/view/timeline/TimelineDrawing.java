@@ -251,8 +251,8 @@ final class TimelineDrawing {
 
     private void beats(Beats run, String from, int level) {
         double y = level(from) + 5 + 4 * level;
-        double left = axis.x(Math.max(axis.fromMs(), run.fromMs()));
-        double right = Math.max(left + 2, axis.x(Math.min(axis.toMs(), run.toMs())));
+        double left = axis.x(Math.max(axis.fromMs(), (double) run.fromMs()));
+        double right = Math.max(left + 2, axis.x(Math.min(axis.toMs(), (double) run.toMs())));
         Box box = new Box(left, y, right - left, 2);
         drawing.add(
                 new Shape.Plate(

@@ -86,7 +86,7 @@ final class TimelineLifelines {
                 switch (row.kind()) {
                     case NODE -> node(row, y);
                     case CLIENT -> client(row, y);
-                    case GROUP -> plain(row, y, firstToldMs(row.subject()), input.nowMs());
+                    case GROUP -> plain(row, y, firstToldMs(row.subject()), (double) input.nowMs());
                 };
         drawing.add(
                 new DrawnElement(
@@ -173,7 +173,7 @@ final class TimelineLifelines {
     }
 
     private void stretch(LifeChange change, double y, double toMs, boolean isChange) {
-        double left = axis.x(Math.max(axis.fromMs(), change.atMs()));
+        double left = axis.x(Math.max(axis.fromMs(), (double) change.atMs()));
         double right = axis.x(toMs);
         if (right <= left) {
             return;
@@ -198,9 +198,9 @@ final class TimelineLifelines {
                                     LINE,
                                     Tint.mix(Ink.WARNING, 0.6, Ink.STAGE),
                                     Shape.Dash.DASHED));
-            case STOPPED -> gone(y, change.atMs(), toMs, "", Ink.MUTED);
+            case STOPPED -> gone(y, (double) change.atMs(), toMs, "", Ink.MUTED);
             case KILLED, POWER_LOST, DISK_FAILED, FAILED ->
-                    gone(y, change.atMs(), toMs, "", Ink.DANGER);
+                    gone(y, (double) change.atMs(), toMs, "", Ink.DANGER);
         }
         boolean isWorth = isChange && change.state() != NodeState.RUNNING;
         if (isWorth && axis.shows(change.atMs())) {

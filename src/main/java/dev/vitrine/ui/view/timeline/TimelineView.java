@@ -97,7 +97,7 @@ public final class TimelineView implements View {
             }
             case HOME -> {
                 long startMs = runStartMs.getAsLong();
-                viewState.show(startMs, startMs + TimelineViewState.SPAN_MS);
+                viewState.show((double) startMs, (double) startMs + TimelineViewState.SPAN_MS);
             }
             case END -> viewState.follow(true);
         }
@@ -126,7 +126,7 @@ public final class TimelineView implements View {
 
     /// Shows this span of the engine's time, and stops following.
     public void show(long fromMs, long toMs) {
-        viewState.show(fromMs, toMs);
+        viewState.show((double) fromMs, (double) toMs);
         changed();
     }
 

@@ -56,7 +56,8 @@ record ConsumerWaits(
                 reasons.addAll(groups.ofGone(group, member));
                 reasons.addAll(groups.ofLink(member.clientId(), group.name()));
             }
-            if (snapshot.client(member.clientId()) instanceof ClientView client) {
+            ClientView client = snapshot.client(member.clientId());
+            if (client != null) {
                 reasons.addAll(paused(client));
             }
             GroupWaits.owned(group, member).forEach(id -> readers.put(id, member.clientId()));

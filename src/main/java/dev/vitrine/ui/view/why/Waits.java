@@ -38,14 +38,14 @@ final class Waits {
         return switch (subject) {
             case Subject.OfClient(String name) -> of(snapshot.client(name));
             case Subject.OfMember(String group, String memberId) -> ofMember(group, memberId);
-            case Subject.OfGroup(String name) ->
-                    snapshot.group(name) instanceof GroupView group
-                            ? List.of(consumers.of(group))
-                            : List.of();
-            case Subject.OfTopic(String name) ->
-                    snapshot.topic(name) instanceof TopicView topic
-                            ? of(name, subject, topic.partitions())
-                            : List.of();
+            case Subject.OfGroup(String name) -> {
+                GroupView group = snapshot.group(name);
+                yield group == null ? List.of() : List.of(consumers.of(group));
+            }
+            case Subject.OfTopic(String name) -> {
+                TopicView topic = snapshot.topic(name);
+                yield topic == null ? List.of() : of(name, subject, topic.partitions());
+            }
             case Subject.OfPartition(String topic, int number) -> ofPartition(topic, number);
             case Subject.OfReplica(String topic, int number, int _) -> ofPartition(topic, number);
             case Subject.OfNode _, Subject.OfMessage _, Subject.OfFrame _, Subject.OfCluster _ ->
