@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -128,6 +129,40 @@ final class AuditorTest {
         look();
         now += AuditSchedule.SETTLE_NANOS;
         assertThat(due().id()).isEqualTo(ORDERS_1);
+    }
+
+    @Test
+    void anUndecidedAuditIsRepeatedAfterAPause() {
+        look();
+        leads("orders", 0, 2, 1);
+        look();
+        now += AuditSchedule.SETTLE_NANOS;
+
+        schedule.audited(due(), AuditResult.UNDECIDED, now);
+
+        assertThat(schedule.idleNanos(now + 1)).isEqualTo(AuditSchedule.AGAIN_NANOS - 1);
+    }
+
+    @Test
+    void aDeletedTopicTakesOnlyItsOwnAuditsWithIt() {
+        ledger.sending("checkout", "clicks", null);
+        look();
+        leads("clicks", 0, 2, 1);
+        leads("orders", 0, 2, 1);
+        look();
+        emit(new Event.TopicDeleted(1, 2_000, "clicks", "clicks-id"));
+        leads("orders", 1, 1, 1);
+        look();
+        now += AuditSchedule.SETTLE_NANOS;
+
+        List<TopicPartition> audited = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            audited.add(due().id());
+            schedule.audited(due(), AuditResult.DECIDED, now);
+        }
+
+        assertThat(audited).containsExactlyInAnyOrder(ORDERS_0, ORDERS_1);
+        assertThat(schedule.next(now)).isNull();
     }
 
     /// The producer may have crashed, so that only the log says which records are aborted.

@@ -2,9 +2,13 @@ package dev.vitrine.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.Keyframe;
 import dev.vitrine.workload.RecordFate.State;
 
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -412,14 +416,161 @@ final class LedgerTest {
         assertThat(RecordId.of(id.value("", 0))).contains(id);
         assertThat(RecordId.of(id.value("", 500))).contains(id);
         assertThat(id.value("", 500)).hasSize(500);
+        assertThat(id.value("", "till-2#17".length())).asString().isEqualTo("till-2#17");
         assertThat(id.value("Ann: 2 pizzas #7", 0))
                 .asString()
                 .isEqualTo("till-2#17 Ann: 2 pizzas #7");
         assertThat(RecordId.of(id.value("Ann: 2 pizzas #7", 0))).contains(id);
         assertThat(RecordId.of(id.value("é".repeat(200), 500))).contains(id);
-        assertThat(RecordId.of("hello".getBytes(java.nio.charset.StandardCharsets.UTF_8)))
-                .isEmpty();
-        assertThat(RecordId.of("#1".getBytes(java.nio.charset.StandardCharsets.UTF_8))).isEmpty();
+        assertThat(RecordId.of("hello".getBytes(UTF_8))).isEmpty();
+        assertThat(RecordId.of("#1".getBytes(UTF_8))).isEmpty();
+    }
+
+    @Test
+    void lostRecordsAreToldByOffsetFromTheFirstOffsetOn() {
+        List<RecordId> sent = send("app", 3);
+        sent.reversed().forEach(id -> ledger.acknowledged(id, 0, id.number() - 1));
+
+        assertThat(audit(Map.of(), 0, 0))
+                .extracting(RecordFate::offset)
+                .containsExactly(0L, 1L, 2L);
+        assertThat(book().standings()).isEqualTo(Map.of(RecordStatus.LOST, 3L));
+        assertThat(book().unconfirmed()).isZero();
+    }
+
+    @Test
+    void auditBeginsAtTheLowestAcknowledgedOffset() {
+        assertThat(ledger.acknowledged("orders", 0).from()).isZero();
+
+        send("app", 2).forEach(id -> ledger.acknowledged(id, 0, 10 - id.number()));
+
+        assertThat(ledger.acknowledged("orders", 0).from()).isEqualTo(8);
+    }
+
+    @Test
+    void recordAtTheLogStartWhosePlaceAnotherHasTakenIsLostAndNotRemoved() {
+        RecordId id = send("app", 1).getFirst();
+        ledger.acknowledged(id, 0, 8);
+        BitSet occupied = new BitSet();
+        occupied.set(0);
+
+        audit(new AuditedPartition(8, 8, Map.of(), occupied, 9), 9);
+
+        assertThat(ledger.fate(id).standing()).isEqualTo(RecordStatus.LOST);
+    }
+
+    @Test
+    void removedRecordLeavesNoAuditUndecided() {
+        acknowledgeFifteen();
+        ledger.deleted("orders");
+
+        assertThat(audit(all(0), 15).undecided()).isZero();
+    }
+
+    @Test
+    void failedRecordThatTheNextAuditMissesIsNoLongerStored() {
+        RecordId id = send("app", 1).getFirst();
+        ledger.failed(id, "TIMEOUT");
+        audit(copiesOf(1, 1), 1, 1);
+
+        audit(Map.of(), 0, 0);
+
+        assertThat(ledger.fate(id).standing()).isEqualTo(RecordStatus.FAILED);
+    }
+
+    @Test
+    void recordIsCommittedWhetherTheHighWatermarkOrTheAcknowledgementIsToldFirst() {
+        List<RecordId> sent = send("app", 3);
+        ledger.highWatermark("orders", 0, 1);
+        sent.forEach(id -> ledger.acknowledged(id, 0, id.number() - 1));
+        assertThat(standings("app"))
+                .isEqualTo(Map.of(RecordStatus.COMMITTED, 1L, RecordStatus.ACKNOWLEDGED, 2L));
+
+        ledger.highWatermark("orders", 0, 2);
+        assertThat(standings("app"))
+                .isEqualTo(Map.of(RecordStatus.COMMITTED, 2L, RecordStatus.ACKNOWLEDGED, 1L));
+
+        int before = entries.size();
+        ledger.highWatermark("orders", 0, 2);
+        assertThat(entries).as("the same high watermark is not recorded again").hasSize(before);
+    }
+
+    @Test
+    void abortMarksTheAcknowledgedRecordsOfItsTransactionAndNoOthers() {
+        List<RecordId> sent = send("app", 5);
+        for (RecordId id : List.of(sent.get(0), sent.get(1), sent.get(3), sent.get(4))) {
+            ledger.acknowledged(id, 0, id.number() - 1);
+        }
+        ledger.failed(sent.get(2), "TIMEOUT");
+
+        ledger.aborted("app", 2, 4);
+
+        assertThat(ledger.fates("orders"))
+                .extracting(RecordFate::state)
+                .containsExactly(
+                        State.ACKNOWLEDGED,
+                        State.ABORTED,
+                        State.FAILED,
+                        State.ABORTED,
+                        State.ACKNOWLEDGED);
+        assertThat(ledger.fates("clicks")).isEmpty();
+    }
+
+    @Test
+    void errorsBeyondTheLimitAreCountedTogether() {
+        for (RecordId id : send("app", ProducerTotals.ERRORS_MAX + 1)) {
+            ledger.failed(id, "error " + id.number());
+        }
+        ledger.failed(send("app", 1).getFirst(), "error 1");
+
+        assertThat(book().errors())
+                .hasSize(ProducerTotals.ERRORS_MAX)
+                .containsEntry("error 1", 2L)
+                .containsEntry(ProducerTotals.OTHER_ERRORS, 2L);
+    }
+
+    @Test
+    void bookAndPageSayWhatWasReadAndWhereAGroupIs() {
+        TopicPartition orders = new TopicPartition("orders", 0);
+        RecordId id = send("app", 1).getFirst();
+        ledger.read("ann", "billing", id, "orders", 0, 5);
+
+        assertThat(ledger.book().consumers())
+                .containsExactly(
+                        new Ledger.ConsumerBook("ann", new Ledger.Consumed(1, 0, 0, 0, 0, 0)));
+        assertThat(ledger.reads("ann")).containsExactly(new Ledger.Read(id, "orders", 0, 5));
+        assertThat(ledger.position("billing", orders)).isEqualTo(new GroupPosition("ann", 6));
+        assertThat(page().position("billing", orders)).isEqualTo(new GroupPosition("ann", 6));
+        assertThat(page().position("others", orders)).isNull();
+    }
+
+    @Test
+    void recordOfAnotherRunHasNoIdInThisOne() {
+        RecordId id = new RecordId("app", 1);
+        byte[] value = id.value("", 0);
+        ledger.begin("today");
+
+        assertThat(page().idOf("today".getBytes(UTF_8), value)).isEqualTo(id);
+        assertThat(page().idOf("yesterday".getBytes(UTF_8), value)).isNull();
+        assertThat(page().idOf(null, value)).isNull();
+    }
+
+    @Test
+    void tombstoneHasItsIdInAHeader() {
+        RecordId id = new RecordId("app", 1);
+        ConsumerRecord<byte[], byte[]> tombstone = new ConsumerRecord<>("orders", 0, 0, null, null);
+        tombstone.headers().add(LessonProducer.RUN_HEADER, "today".getBytes(UTF_8));
+        assertThat(RecordId.ofRun(tombstone, "today")).isNull();
+
+        tombstone.headers().add(LessonProducer.ID_HEADER, id.value("", 0));
+
+        assertThat(RecordId.ofRun(tombstone, "today")).isEqualTo(id);
+    }
+
+    private LedgerPage page() {
+        LedgerState state = new LedgerState();
+        entries.forEach(state::apply);
+        return state.page();
     }
 
     private List<RecordId> send(String producer, int records) {
