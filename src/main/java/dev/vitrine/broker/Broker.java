@@ -278,6 +278,12 @@ public final class Broker implements Node {
         return connections.facts(listener);
     }
 
+    /// Whether this node serves clients, and has replicas still to open or to lead for metadata
+    /// that it has replayed.
+    public boolean hasBacklog() {
+        return role != null && role.hasBacklog();
+    }
+
     /// The state of this node at this moment.
     public NodeState inspect() {
         List<NodeState.Replica> here = new ArrayList<>();

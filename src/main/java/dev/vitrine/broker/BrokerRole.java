@@ -54,6 +54,8 @@ import dev.vitrine.transaction.TransactionConfig;
 import dev.vitrine.transaction.TransactionCoordinator;
 import dev.vitrine.transaction.TransactionEvents;
 
+import org.apache.kafka.common.Uuid;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -72,6 +74,7 @@ final class BrokerRole implements IsrPort {
     private final MetadataReplay replay;
     private final boolean metadataWasCut;
     private final Replicas replicas;
+    private final ReplicaBacklog backlog;
     private final Registration registration;
     private final IsrProposals proposals;
     private final Fetcher fetcher;
@@ -91,6 +94,9 @@ final class BrokerRole implements IsrPort {
 
     private boolean caughtUp;
     private boolean serving;
+
+    /// The next offset of the metadata log when the backlog last had no assignments.
+    private long offsetBeforeBacklog;
 
     /// @param metadataWasCut whether the metadata log was damaged when it was opened and was
     ///   truncated, so that topics may be missing
@@ -122,7 +128,8 @@ final class BrokerRole implements IsrPort {
                         this::logConfig,
                         metadata::minInSyncReplicas,
                         this);
-        registration = new Registration(config, env, channel, image::nextOffset);
+        backlog = new ReplicaBacklog(nodeId, replicas, this::apply, this::removeIfStray);
+        registration = new Registration(config, env, channel, this::appliedOffset);
         proposals = new IsrProposals(nodeId, env, channel, registration::epoch, this::epochOf);
         fetcher = new Fetcher(nodeId, env, config.settings(), rpc, registration::epoch);
         forwarding = new Forwarding(env, channel);
@@ -244,16 +251,17 @@ final class BrokerRole implements IsrPort {
 
     /// Applies the changes in the metadata log since the last call. It applies nothing before the
     /// log contains this broker's own registration: older decisions were made for an earlier
-    /// process.
+    /// process. Of a large change, the [ReplicaBacklog] keeps a part for the next calls.
     private void applyMetadata() {
         if (!caughtUp) {
             if (registration.epoch() < 0 || epochOf(config.nodeId()) != registration.epoch()) {
                 return;
             }
             caughtUp = true;
-            replicas.removeStrays(this::isAssigned, metadataWasCut);
+            backlog.checkAllFolders();
             replay.markAllChanged();
         }
+        replicas.budget().renew();
         MetadataReplay.Changes changes = replay.takeChanges();
         if (changes.settings()) {
             metadata.onSettingsChanged();
@@ -261,7 +269,9 @@ final class BrokerRole implements IsrPort {
             env.transport().acceptAtMost(metadata.settings().intOf(BrokerSettings.CONNECTIONS_MAX));
         }
         changes.deletedTopics().forEach(this::deleteTopic);
-        changes.partitions().forEach(this::apply);
+        changes.partitions().forEach(backlog::add);
+        backlog.work();
+        offsetBeforeBacklog = appliedOffset();
         updateGroups(changes);
         coordinated.forEach(each -> each.onPartitionCount(image.partitionCount(each.topic())));
     }
@@ -304,6 +314,7 @@ final class BrokerRole implements IsrPort {
     }
 
     private void deleteTopic(MetadataReplay.DeletedTopic topic) {
+        backlog.onTopicDeleted(topic.name(), topic.id());
         for (int index : replicas.partitionsOf(topic.name(), topic.id())) {
             fetcher.forget(topic.id(), index);
             replicas.delete(topic.name(), index);
@@ -312,12 +323,30 @@ final class BrokerRole implements IsrPort {
         groups.onTopicDeleted(topic.name());
     }
 
+    private void removeIfStray(String name) {
+        replicas.removeIfStray(name, this::isAssigned, metadataWasCut);
+    }
+
+    /// @param topicId 22 characters of Base64
+    /// @param partition the end of a folder's name, which need not be a number
     private boolean isAssigned(String topicId, String partition) {
-        return image.partitions().stream()
-                .anyMatch(each ->
-                        each.topicId().toString().equals(topicId)
-                                && String.valueOf(each.partition()).equals(partition)
-                                && each.replicas().contains(config.nodeId()));
+        return partition.matches("0|[1-9]\\d{0,8}")
+                && image.topicName(Uuid.fromString(topicId))
+                        .flatMap(topic -> image.partition(topic, Integer.parseInt(partition)))
+                        .filter(each -> each.topicId().toString().equals(topicId))
+                        .filter(each -> each.replicas().contains(config.nodeId()))
+                        .isPresent();
+    }
+
+    /// The offset for the controller. It unfences a broker, or lets another one stop, by this
+    /// offset, so all assignments below it have taken effect.
+    private long appliedOffset() {
+        return backlog.hasAssignments() ? offsetBeforeBacklog : image.nextOffset();
+    }
+
+    /// Whether this broker serves clients, and has replicas still to open or to lead.
+    boolean hasBacklog() {
+        return serving && backlog.hasAssignments();
     }
 
     // ---- inputs ---------------------------------------------------------------------------------
@@ -355,7 +384,7 @@ final class BrokerRole implements IsrPort {
         next = Math.min(next, forwarding.onTime());
         next = Math.min(next, registration.onTime());
         startServing();
-        return next;
+        return backlog.hasWork() ? Math.min(next, env.clock().nowMs()) : next;
     }
 
     /// Starts to hand over this broker's leaderships.

@@ -5,7 +5,8 @@
 ///
 /// 1. [Broker]: the node with its inputs, and [NodeConfig], its settings.
 /// 2. [Connections]: from a frame to the handler in `api`, and back.
-/// 3. [BrokerRole]: what a broker does with committed metadata ([MetadataReplay]).
+/// 3. [BrokerRole]: what a broker does with committed metadata ([MetadataReplay],
+///    [ReplicaBacklog]).
 /// 4. [Registration], [Fetcher] and [IsrProposals]: what a broker asks of the controller and of
 ///    leaders, through [Rpc].
 /// 5. [CoordinatorPartitions]: the logs behind the coordinators of groups and transactions, and

@@ -343,7 +343,9 @@ public final class Cluster implements AutoCloseable {
     /// @return false when the time is up: a broker is cut off or paused, and not fenced yet
     public boolean awaitPropagation(Duration atMost) {
         try {
-            return readiness.awaitApplied(atMost);
+            TimeLimit limit = new TimeLimit(atMost);
+            return readiness.awaitApplied(limit)
+                    && Backlogs.awaitEmpty(ManagedNode.running(members.values()), limit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -114,8 +114,7 @@ final class Readiness {
     /// do not count: they are cut off, or paused.
     ///
     /// @return false when the time is up
-    boolean awaitApplied(Duration atMost) throws InterruptedException {
-        TimeLimit limit = new TimeLimit(atMost);
+    boolean awaitApplied(TimeLimit limit) throws InterruptedException {
         synchronized (lock) {
             long last = applied.values().stream().mapToLong(Long::longValue).max().orElse(-1);
             while (running.stream()

@@ -122,25 +122,31 @@ public final class PartitionFolders {
         }
     }
 
-    /// See [Replicas#removeStrays].
-    void removeStrays(Replicas.StrayCheck isAssigned, boolean rename) {
-        for (String partition : List.copyOf(paths.keySet())) {
-            String path = pathOf(partition);
-            int dash = partition.lastIndexOf('-');
-            Optional<String> topicId = storedTopicId(path);
-            if (dash < 0
-                    || topicId.isEmpty()
-                    || isAssigned.test(topicId.get(), partition.substring(dash + 1))) {
-                continue;
-            }
-            String renamed = strayPath(path, topicId.get());
-            if (!rename) {
-                storage.delete(path);
-                forget(partition);
-            } else if (storage.list(renamed).isEmpty()) {
-                storage.rename(path, renamed);
-                forget(partition);
-            }
+    /// The partitions that have a folder.
+    List<String> names() {
+        return List.copyOf(paths.keySet());
+    }
+
+    /// See [Replicas#removeIfStray].
+    void removeIfStray(String partition, Replicas.StrayCheck isAssigned, boolean rename) {
+        String path = paths.get(partition);
+        if (path == null) {
+            return;
+        }
+        int dash = partition.lastIndexOf('-');
+        Optional<String> topicId = storedTopicId(path);
+        if (dash < 0
+                || topicId.isEmpty()
+                || isAssigned.test(topicId.get(), partition.substring(dash + 1))) {
+            return;
+        }
+        String renamed = strayPath(path, topicId.get());
+        if (!rename) {
+            storage.delete(path);
+            forget(partition);
+        } else if (storage.list(renamed).isEmpty()) {
+            storage.rename(path, renamed);
+            forget(partition);
         }
     }
 

@@ -41,6 +41,10 @@ public final class Replicas {
     private final PartitionFolders folders;
     private final Checkpoints checkpoints;
     private final LogMaintenance maintenance;
+    private final StepBudget budget = new StepBudget();
+
+    /// The logs of deleted replicas that are still on the disk, by the names of their partitions.
+    private final TreeMap<String, PartitionLog> retired = new TreeMap<>();
 
     /// How often the checkpoint files are written.
     private final long checkpointIntervalMs;
@@ -142,6 +146,7 @@ public final class Replicas {
 
     private Partition open(Assignment assignment) {
         String name = assignment.name();
+        deleteRetiredLog(name);
         if (folders.prepare(assignment)) {
             checkpoints.forget(name);
         }
@@ -179,7 +184,7 @@ public final class Replicas {
         });
     }
 
-    /// Deletes a replica and its log.
+    /// Deletes a replica. Its log is deleted now, or later if the [#budget] is used up.
     public void delete(String topic, int index) {
         NavigableMap<Integer, Partition> partitions = byTopic.get(topic);
         Partition partition = partitions == null ? null : partitions.remove(index);
@@ -190,20 +195,53 @@ public final class Replicas {
             byTopic.remove(topic);
         }
         partition.retire();
-        partition.log().delete();
-        folders.forget(partition.assignment().name());
-        checkpoints.forget(partition.assignment().name());
+        String name = partition.assignment().name();
+        retired.put(name, partition.log());
+        if (budget.take()) {
+            deleteRetiredLog(name);
+        }
+        checkpoints.forget(name);
         events.accept(new Event.ReplicaDeleted(nodeId, env.clock().nowMs(), topic, index));
     }
 
-    /// Removes the folders of partitions that this broker no longer has: their topics were deleted
-    /// or moved while it was down.
+    /// Deletes as many logs of deleted replicas as the [#budget] allows.
+    public void deleteRetiredLogs() {
+        while (hasRetiredLogs() && budget.take()) {
+            deleteRetiredLog(retired.firstKey());
+        }
+    }
+
+    public boolean hasRetiredLogs() {
+        return !retired.isEmpty();
+    }
+
+    private void deleteRetiredLog(String name) {
+        PartitionLog log = retired.remove(name);
+        if (log != null) {
+            log.delete();
+            folders.forget(name);
+        }
+    }
+
+    public StepBudget budget() {
+        return budget;
+    }
+
+    /// The partitions that have a folder on the disk, such as `orders-0`.
+    public List<String> folderNames() {
+        return folders.names();
+    }
+
+    /// Removes the folder of a partition if this broker no longer has it: its topic was deleted or
+    /// moved before the replica was opened.
     ///
     /// @param isAssigned whether a topic id's partition has a replica here
-    /// @param rename whether to rename the folders instead, because the metadata that does not
-    ///   contain them may itself be damaged
-    public void removeStrays(StrayCheck isAssigned, boolean rename) {
-        folders.removeStrays(isAssigned, rename);
+    /// @param rename whether to rename the folder instead, because the metadata that does not
+    ///   contain it may itself be damaged
+    public void removeIfStray(String name, StrayCheck isAssigned, boolean rename) {
+        if (!retired.containsKey(name)) {
+            folders.removeIfStray(name, isAssigned, rename);
+        }
     }
 
     /// Whether the partition of a folder is still assigned to this broker.
@@ -297,6 +335,7 @@ public final class Replicas {
     /// Closes the files.
     public void close() {
         byTopic.values().forEach(each -> each.values().forEach(p -> p.log().close()));
+        retired.values().forEach(PartitionLog::close);
     }
 
     private void updateCheckpoints() {

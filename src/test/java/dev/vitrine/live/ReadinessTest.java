@@ -32,7 +32,7 @@ final class ReadinessTest {
     }
 
     private boolean allHaveHeard() throws InterruptedException {
-        return readiness.awaitApplied(Duration.ZERO);
+        return readiness.awaitApplied(new TimeLimit(Duration.ZERO));
     }
 
     @Test

@@ -22,6 +22,11 @@ class PartitionFoldersTest {
                 ByteBuffer.wrap(("version: 0\ntopic_id: " + ID).getBytes(UTF_8)));
     }
 
+    private void removeAllAsStrays(boolean rename) {
+        PartitionFolders folders = new PartitionFolders(disk);
+        folders.names().forEach(name -> folders.removeIfStray(name, (_, _) -> false, rename));
+    }
+
     @Test
     void foldersThatAReleasedVersionWroteOnLinuxStayWhereTheyAre() {
         store("orders-0");
@@ -57,7 +62,7 @@ class PartitionFoldersTest {
         store("orders-0");
         store("+2/Orders-0");
         store("con+orders-0");
-        new PartitionFolders(disk).removeStrays((_, _) -> false, false);
+        removeAllAsStrays(false);
         assertThat(disk.list("")).isEmpty();
     }
 
@@ -65,7 +70,7 @@ class PartitionFoldersTest {
     void theStraysOfTheLongestTopicNameGetNamesThatFit() {
         store("x".repeat(249) + "-0");
         store("x".repeat(249) + "-1");
-        new PartitionFolders(disk).removeStrays((_, _) -> false, true);
+        removeAllAsStrays(true);
         assertThat(disk.list(""))
                 .hasSize(2)
                 .allSatisfy(name -> assertThat(name).hasSize(255 + 1).endsWith(ID + "-stray/"));
