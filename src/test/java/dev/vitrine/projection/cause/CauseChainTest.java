@@ -1,5 +1,7 @@
 package dev.vitrine.projection.cause;
 
+import dev.vitrine.fault.Fault;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -423,6 +425,215 @@ final class CauseChainTest extends EventsByHand {
                 .extracting(ClusterChange::setting)
                 .contains("controller.quorum.fetch.timeout.ms = 500");
         assertThat(why.links().getLast().text()).isEqualTo("broker 1 is killed");
+    }
+
+    private List<String> chainOf(int node) {
+        return text(why(new Subject.OfNode(node)));
+    }
+
+    private void fault(String words) {
+        emit(new Event.FaultInjected(Event.OUTSIDE, now, words));
+    }
+
+    private void fellBehind(int follower) {
+        emit(new Event.IsrProposed(1, now, "orders", 0, List.of(1), new Reason.FollowersFellBehind(List.of(follower), 3000)));
+    }
+
+    @Test
+    void brokerThatIsLetBackInGoesBackToItsStart() {
+        kill(3);
+        fence(3);
+        emit(new Event.NodeStarted(3, now, true, true, 9_093, 0, ""));
+        emit(new Event.BrokerRegistered(1, now, 3, 9, "localhost", 9_093, ""));
+        emit(new Event.BrokerFencingChanged(1, now, 3, 9, false, false));
+        applied(Reason.NONE);
+
+        assertThat(chainOf(3)).containsExactly("the controller unfences broker 3", "broker 3 registers", "broker 3 starts");
+    }
+
+    @Test
+    void shutdownIsWhereTheHandoverAndTheEndBegan() {
+        emit(new Event.NodeStopping(1, now));
+        partition(List.of(2, 3), 2, 1, new Reason.BrokerStopping(1));
+        assertThat(text(why(ORDERS_0))).endsWith("broker 1 is stopping");
+
+        role(1, 1, Event.QuorumRole.RESIGNED, 1, new Reason.Stopping());
+        assertThat(chainOf(1)).containsExactly("broker 1 resigns as leader of epoch 1", "broker 1 is stopping");
+
+        emit(new Event.NodeEnded(1, now, Event.Ending.STOPPED, ""));
+        assertThat(chainOf(1)).containsExactly("broker 1 has stopped", "broker 1 is stopping");
+    }
+
+    @Test
+    void pauseExplainsFallingBehindAndItsEndExplainsCatchingUp() {
+        emit(new Event.NodePaused(3, now, true));
+        fellBehind(3);
+        assertThat(text(why(ORDERS_0))).endsWith("broker 3 is paused");
+
+        emit(new Event.NodePaused(3, now, false));
+        emit(new Event.IsrProposed(1, now, "orders", 0, ALL, new Reason.FollowerCaughtUp(3, 9)));
+        assertThat(text(why(ORDERS_0))).endsWith("broker 3 goes on");
+
+        fellBehind(3);
+        assertThat(why(ORDERS_0).end()).as("the pause is over").isEqualTo(CauseChain.End.UNKNOWN);
+    }
+
+    @Test
+    void cutBetweenOtherBrokersDoesNotExplainASlowFollower() {
+        fault("cut 2 3");
+        fellBehind(3);
+
+        assertThat(why(ORDERS_0).end()).isEqualTo(CauseChain.End.UNKNOWN);
+    }
+
+    @Test
+    void fullDiskExplainsAFailureUntilItIsMended() {
+        fault(new Fault.FullDisk(3).text());
+        emit(new Event.NodeEnded(3, now, Event.Ending.DISK_FAILED, "No space left on device"));
+        assertThat(kinds(why(new Subject.OfNode(3)))).containsExactly(Kind.NODE, Kind.FAULT);
+
+        fault("mend-disk 3");
+        emit(new Event.NodeEnded(3, now, Event.Ending.DISK_FAILED, "Input/output error"));
+        assertThat(why(new Subject.OfNode(3)).end()).isEqualTo(CauseChain.End.UNKNOWN);
+    }
+
+    @Test
+    void partitionWithoutARemovedBrokerGoesBackToItsRemoval() {
+        partition(List.of(1, 2), 1, 0, new Reason.BrokerRemoved(3));
+        emit(new Event.BrokerUnregistered(1, now, 3));
+        applied(Reason.NONE);
+
+        assertThat(text(why(ORDERS_0))).endsWith("broker 3 is unregistered");
+    }
+
+    @Test
+    void followerGoesBackToTheCutOnlyIfItCameAfterItFoundItsLeader() {
+        Reason silent = new Reason.FetchTimedOut(1, 500);
+        role(2, 1, Event.QuorumRole.FOLLOWER, 1, new Reason.LeaderFound(1, 1));
+        fault("cut 1 2");
+        role(2, 1, Event.QuorumRole.PROSPECTIVE, 1, silent);
+        assertThat(kinds(why(new Subject.OfNode(2)))).containsExactly(Kind.QUORUM, Kind.FAULT);
+
+        emit(new Event.ControllerActivated(1, now, 2));
+        role(2, 2, Event.QuorumRole.FOLLOWER, 1, new Reason.LeaderFound(1, 2));
+        role(2, 2, Event.QuorumRole.PROSPECTIVE, 1, silent);
+        assertThat(why(new Subject.OfNode(2)).end()).isEqualTo(CauseChain.End.UNKNOWN);
+    }
+
+    @Test
+    void clientStopsBecauseItWasAskedToOrSaysItsError() {
+        Subject client = new Subject.OfClient("billing-1");
+        consumer("billing-1");
+        emit(new Event.ConsumerStopping(Event.OUTSIDE, now, "billing-1"));
+        emit(new Event.ClientStopped(Event.OUTSIDE, now, "billing-1", Reason.NONE));
+        assertThat(text(why(client))).containsExactly("billing-1 stops", "billing-1 is stopping");
+
+        consumer("billing-1");
+        emit(new Event.ClientStopped(Event.OUTSIDE, now, "billing-1", new Reason.ClientFailed("KafkaException", "no")));
+        assertThat(text(why(client)))
+                .as("nobody asked this time")
+                .singleElement()
+                .asString()
+                .startsWith("billing-1 stops: ");
+    }
+
+    @Test
+    void groupThatAnAdministratorDeletesEndsThereAndAnotherBecauseItWasEmpty() {
+        Subject billing = new Subject.OfGroup("billing");
+        group("Empty", 1);
+        emit(new Event.GroupDeleted(1, now, "billing", new Reason.DeletionRequested()));
+        assertThat(text(why(billing))).containsExactly("group billing is deleted");
+        assertThat(why(billing).end()).isEqualTo(CauseChain.End.ROOT);
+
+        group("Empty", 1);
+        emit(new Event.GroupDeleted(1, now, "billing", new Reason.GroupEmpty()));
+        assertThat(text(why(billing))).containsExactly("group billing is deleted", "group billing: Empty, generation 1");
+    }
+
+    @Test
+    void changeOfATopicDuringARebalanceIsACauseOfTheNext() {
+        group("Stable", 1, "billing-1");
+        group("PreparingRebalance", 1, "billing-1");
+        partition("orders", 1, ALL, 1, 0, new Reason.PartitionsAdded(2, 1));
+        group("Stable", 2, "billing-1");
+        emit(new Event.GroupTopicChanged(1, now, "billing", "orders", new Reason.PartitionsAdded(2, 1)));
+
+        assertThat(kinds(why(new Subject.OfGroup("billing")))).containsExactly(Kind.GROUP, Kind.PARTITION);
+    }
+
+    @Test
+    void lostRecordsAreCounted() {
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 14));
+
+        assertThat(text(why(ORDERS_0)))
+                .startsWith("5 acknowledged records of checkout in orders-0 are lost, from offset 10");
+    }
+
+    @Test
+    void topicWithTheNameOfADeletedOneHasNoneOfItsPast() {
+        partition("clicks", 0, ALL, 1, 0, Reason.NONE);
+        for (String topic : List.of("orders", "clicks")) {
+            emit(new Event.LogStartMoved(1, now, topic, 0, 20));
+            emit(new Event.LogCompacted(1, now, topic, 0, 20, 30, 2, 1, 900, 300));
+        }
+        emit(new Event.TopicDeleted(1, now, "orders", "id"));
+        applied(Reason.NONE);
+        emit(new Event.TopicCreated(1, now, "orders", "id2", Map.of()));
+        applied(Reason.NONE);
+        int before = projector.snapshot().diagnostics().changes().size();
+
+        for (String topic : List.of("orders", "clicks")) {
+            partition(topic, 0, ALL, 2, 1, Reason.NONE);
+            emit(new Event.LogStartMoved(2, now, topic, 0, 20));
+            emit(new Event.LogCompacted(2, now, topic, 0, 20, 30, 2, 1, 900, 300));
+        }
+
+        assertThat(projector.snapshot().diagnostics().changes().stream().skip(before))
+                .extracting(ClusterChange::text)
+                .containsExactly(
+                        "orders-0 is created, led by broker 2, epoch 1",
+                        "orders-0 now begins at offset 20: older records were deleted",
+                        "orders-0 is compacted: only the last record of each key stays",
+                        "clicks-0: broker 2 leads it, before 1, epoch 0 → 1");
+    }
+
+    @Test
+    void everyKeptChangeIsFoundByItsNumberAndNoOther() {
+        List<ClusterChange> changes = projector.snapshot().diagnostics().changes();
+
+        assertThat(CauseChain.find(changes, changes.getFirst().seq())).isEqualTo(changes.getFirst());
+        assertThat(CauseChain.find(changes, changes.getLast().seq() + 1)).isNull();
+    }
+
+    @Test
+    void electionGoesBackToTheLeaderThatResignedButNotToOneThatStarts() {
+        role(3, 1, Event.QuorumRole.RESIGNED, 3, new Reason.Starting());
+        assertThat(chainOf(3)).startsWith("the controller unfences broker 3");
+
+        role(2, 1, Event.QuorumRole.FOLLOWER, 1, new Reason.LeaderFound(1, 1));
+        role(1, 1, Event.QuorumRole.RESIGNED, 1, Reason.NONE);
+        role(2, 1, Event.QuorumRole.PROSPECTIVE, 1, new Reason.LeaderResigned(1));
+        role(2, 2, Event.QuorumRole.CANDIDATE, -1, new Reason.PreVoteWon(List.of(2, 3)));
+
+        assertThat(chainOf(2))
+                .containsExactly(
+                        "broker 2 starts an election, epoch 2",
+                        "broker 2 starts a pre-vote",
+                        "broker 1 resigns as leader of epoch 1");
+    }
+
+    @Test
+    void partitionGoesBackToTheBrokerThatRestartedOrWasLetBackIn() {
+        emit(new Event.BrokerRegistered(1, now, 1, 9, "localhost", 9_091, ""));
+        emit(new Event.BrokerFencingChanged(1, now, 1, 9, true, false));
+        applied(Reason.NONE);
+        partition(List.of(1), -1, 1, new Reason.BrokerRestarted(1, false));
+        assertThat(text(why(ORDERS_0)).get(1)).isEqualTo("broker 1 registers");
+
+        emit(new Event.BrokerFencingChanged(1, now, 1, 9, false, false));
+        applied(Reason.NONE);
+        partition(List.of(1), 1, 2, new Reason.BrokerUnfenced(1));
+        assertThat(text(why(ORDERS_0)).get(1)).isEqualTo("the controller unfences broker 1");
     }
 
     private void role(int node, int term, Event.QuorumRole role, int leader, Reason why) {

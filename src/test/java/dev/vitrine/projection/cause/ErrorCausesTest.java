@@ -1,5 +1,9 @@
 package dev.vitrine.projection.cause;
 
+import org.apache.kafka.common.utils.Utils;
+
+import dev.vitrine.projection.snapshot.ClusterChange;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -423,5 +427,85 @@ final class ErrorCausesTest extends EventsByHand {
         answer("Heartbeat", "UNKNOWN_MEMBER_ID", "billing", Map.of());
         assertThat(why(new Subject.OfClient("checkout")).links().get(1).setting())
                 .isEqualTo("session.timeout.ms = 4500");
+    }
+
+    private ClusterChange lastError() {
+        return why(new Subject.OfClient("checkout")).links().getFirst();
+    }
+
+    @Test
+    void sameErrorIsAChangeOnlyOnceInFiveSeconds() {
+        answer("Produce", "CORRUPT_MESSAGE", "orders-0", ORDERS);
+        answer("Fetch", "CORRUPT_MESSAGE", "orders-0", ORDERS);
+        ClusterChange last = lastError();
+        assertThat(last.text()).isEqualTo("broker 1 answers checkout's Fetch of orders-0: CORRUPT_MESSAGE");
+
+        answer("Produce", "CORRUPT_MESSAGE", "orders-0", ORDERS);
+        assertThat(lastError()).isEqualTo(last);
+
+        now += 5_000;
+        answer("Produce", "CORRUPT_MESSAGE", "orders-0", ORDERS);
+        assertThat(lastError().text()).contains("Produce");
+    }
+
+    @Test
+    void partitionThatTheBrokerLeadsIsNotWhyItSaysThatItIsNoLeader() {
+        partition("orders", 1, ALL, 3, 0, Reason.NONE);
+        partition("orders", 2, ALL, 3, 0, Reason.NONE);
+        leaderMoves(Reason.NONE);
+        partition("orders", 1, ALL, 2, 1, Reason.NONE);
+        partition("orders", 2, ALL, 1, 1, Reason.NONE);
+
+        answer("Produce", "NOT_LEADER_OR_FOLLOWER", "", Map.of("orders", List.of(0, 1, 2)));
+
+        assertThat(lastError().text()).as("the later of the other two").contains(" of orders-1:");
+    }
+
+    @Test
+    void partitionWithJustEnoughInSyncIsNotWhyReplicasAreMissing() {
+        config("topic orders", "min.insync.replicas", "2");
+        partition("orders", 1, ALL, 1, 0, Reason.NONE);
+        partition(List.of(1), 1, 0, Reason.NONE);
+        partition("orders", 1, List.of(1, 2), 1, 0, Reason.NONE);
+
+        answer("Produce", "NOT_ENOUGH_REPLICAS", "", Map.of("orders", List.of(0, 1)));
+
+        assertThat(lastError().text()).contains(" of orders-0:");
+    }
+
+    @Test
+    void replicaThatIsInSyncAgainIsNotNamedButTheTopicsOwnMinimumIs() {
+        partition(List.of(1, 3), 1, 0, Reason.NONE);
+        partition(ALL, 1, 0, Reason.NONE);
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+
+        answer("Produce", "NOT_ENOUGH_REPLICAS", "orders-0", ORDERS);
+
+        assertThat(why(new Subject.OfClient("checkout")).others())
+                .extracting(other -> other.links().getFirst().text())
+                .containsExactly("topic orders is created");
+    }
+
+    @Test
+    void limitThatTheBrokersWereStartedWithIsNamed() {
+        emit(new Event.NodeConfigured(1, now, Map.of("message.max.bytes", "500")));
+
+        answer("Produce", "MESSAGE_TOO_LARGE", "orders-0", ORDERS);
+
+        assertThat(lastError().setting()).isEqualTo("max.message.bytes = 500");
+    }
+
+    @Test
+    void coordinatorIsTheLeaderOfTheGroupsOwnPartitionOfOffsets() {
+        for (int leader = 1; leader <= 2; leader++) {
+            for (int number = 0; number < 5; number++) {
+                partition("__consumer_offsets", number, ALL, leader, leader, Reason.NONE);
+            }
+        }
+
+        answer("Heartbeat", "NOT_COORDINATOR", "billing", Map.of());
+
+        assertThat(why(new Subject.OfClient("checkout")).links().get(1).about())
+                .isEqualTo(new Subject.OfPartition("__consumer_offsets", Utils.abs("billing".hashCode()) % 5));
     }
 }

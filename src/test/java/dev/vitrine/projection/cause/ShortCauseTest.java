@@ -186,10 +186,50 @@ final class ShortCauseTest extends EventsByHand {
     }
 
     @Test
+    void leaderChangesWithoutABrokerToBlame() {
+        partition(ALL, 2, 1, new Reason.ElectionRequested(false));
+        assertThat(text()).isEqualTo("Broker 2 now leads orders-0.");
+
+        partition(ALL, -1, 2, Reason.NONE);
+        assertThat(text()).isEqualTo("orders-0 has no leader now.");
+    }
+
+    @Test
+    void leaderThatStartsAgainBeforeItIsFenced() {
+        partition(List.of(2, 3), 2, 1, new Reason.BrokerRestarted(1, false));
+
+        assertThat(text()).isEqualTo("Broker 1 started again, so broker 2 now leads orders-0.");
+    }
+
+    @Test
+    void ofTwoEquallyImportantChangesTheNewerIsTold() {
+        partition(List.of(1, 2), 1, 0, new Reason.LeaderProposedIsr(List.of(3), List.of()));
+        partition(ALL, 1, 0, new Reason.LeaderProposedIsr(List.of(), List.of(3)));
+
+        assertThat(text()).startsWith("Broker 3 copied everything");
+    }
+
+    @Test
+    void ofTwoMembersInOneRebalanceTheLaterIsNamed() {
+        group("PreparingRebalance", 0, "Ann");
+        assign(1, "Ann", "Ben");
+
+        assertThat(text()).startsWith("Ben joined");
+    }
+
+    @Test
+    void compactionThatDeletesNothingIsNotTold() {
+        emit(new Event.LogCompacted(1, now, "orders", 0, 0, 30, 2, 1, 900, 900));
+
+        assertThat(ShortCause.of(projector.snapshot())).isEmpty();
+    }
+
+    @Test
     void internalTopicsAreNeverNamed() {
         partition("__consumer_offsets", 0, ALL, 1, 0, Reason.NONE);
         partition("__consumer_offsets", 0, List.of(2, 3), 2, 1, new Reason.BrokerFenced(1));
         fence(1);
+        emit(new Event.LogTruncated(1, now, "__consumer_offsets", 0, 4, 6));
         assertThat(ShortCause.of(projector.snapshot())).isEmpty();
     }
 

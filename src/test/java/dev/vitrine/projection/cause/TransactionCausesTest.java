@@ -108,4 +108,22 @@ final class TransactionCausesTest extends EventsByHand {
         commits(5);
         assertThat(explained()).isEmpty();
     }
+
+    @Test
+    void aTransactionThatHasJustBegunExplainsNothing() {
+        now += TransactionCauses.OPEN_MS * 3 / 4;
+        commits(5);
+
+        assertThat(explained()).isEmpty();
+    }
+
+    @Test
+    void aGroupCanWaitAtTheFirstOffset() {
+        LogTransaction earlier = new LogTransaction(PRODUCER + 1, 0, LogTransaction.OPEN, false);
+        emit(new Event.LogTransactionChanged(1, now, "orders", 0, earlier));
+        now += TransactionCauses.OPEN_MS;
+        commits(0);
+
+        assertThat(explained()).singleElement().asString().contains("at offset 0");
+    }
 }

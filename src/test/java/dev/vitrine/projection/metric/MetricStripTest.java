@@ -1,5 +1,11 @@
 package dev.vitrine.projection.metric;
 
+import java.util.Objects;
+
+import dev.vitrine.projection.cause.CauseChain;
+
+import dev.vitrine.projection.snapshot.ClusterChange;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -171,5 +177,24 @@ final class MetricStripTest extends EventsByHand {
         applied(Reason.NONE);
 
         assertThat(metric("UnderMinIsrPartitionCount").value()).isZero();
+    }
+
+    @Test
+    void eachRateIsPinnedToTheChangeThatItCounted() {
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+        partition(ALL, 1, 0, Reason.NONE);
+        partition(ALL, 2, 1, Reason.NONE);
+        assertThat(changeOf("IsrShrinksPerSec")).endsWith("in sync 1,2,3 → 1,2");
+        assertThat(changeOf("IsrExpandsPerSec")).endsWith("in sync 1,2 → 1,2,3");
+        assertThat(changeOf("LeaderElectionRateAndTimeMs")).contains("broker 2 leads it");
+
+        partition(List.of(2), 2, 1, Reason.NONE);
+        partition(List.of(3), 3, 2, new Reason.LeaderElectedUncleanly(Reason.NONE, true));
+        assertThat(changeOf("UncleanLeaderElectionsPerSec")).contains("broker 3 leads it");
+    }
+
+    private String changeOf(String name) {
+        List<ClusterChange> changes = projector.snapshot().diagnostics().changes();
+        return Objects.requireNonNull(CauseChain.find(changes, metric(name).change())).text();
     }
 }
