@@ -1,5 +1,9 @@
 package dev.vitrine.lesson.player;
 
+import dev.vitrine.workload.TransactionCall;
+
+import dev.vitrine.workload.ConsumerPlan;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Action;
@@ -30,5 +34,16 @@ final class TurnOrderTest {
         assertThat(due(KILL_1, SEND, KILL_2)).containsExactly(KILL_1);
         assertThat(due(KILL_1, RESTART_3)).containsExactly(KILL_1);
         assertThat(due(SEND, new Action.Send("kiosk", 2, 0))).containsExactly(SEND);
+    }
+
+    @Test
+    void consumersStartInAnyOrderAndTheCallsOfATransactionDoNot() {
+        Action ann = new Action.StartConsumer(ConsumerPlan.of("ann", "billing", "orders"));
+        Action ben = new Action.StartConsumer(ConsumerPlan.of("ben", "billing", "orders"));
+        Action begin = new Action.Transact("shop", TransactionCall.BEGIN);
+
+        assertThat(due(ann, ben)).containsExactly(ann, ben);
+        assertThat(due(ann, new Action.StopClient("ann"))).containsExactly(ann);
+        assertThat(due(begin, new Action.Transact("shop", TransactionCall.COMMIT))).containsExactly(begin);
     }
 }

@@ -94,4 +94,44 @@ class UncausedFailuresTest {
 
         assertThat(failures.found()).isEmpty();
     }
+
+    @Test
+    void aPausedControllerExplainsEveryFailureUntilSoonAfterItGoesOn() {
+        failures.accept(new Event.NodePaused(1, now, true));
+        now += 60_000;
+        failures.accept(new Event.NodePaused(1, now, false));
+        now += 1_000;
+        loseSession(2);
+        elect();
+        loseMember();
+        assertThat(failures.found()).isEmpty();
+
+        now += 60_000;
+        loseSession(2);
+        assertThat(failures.found()).containsExactly("broker 2 lost its session");
+    }
+
+    @Test
+    void aSlowDiskExplainsFailuresUntilItIsMended() {
+        inject("slow-disk 2 50");
+        now += 60_000;
+        loseSession(2);
+        inject("mend-disk 2");
+        assertThat(failures.found()).isEmpty();
+
+        now += 60_000;
+        loseSession(2);
+        assertThat(failures.found()).containsExactly("broker 2 lost its session");
+    }
+
+    @Test
+    void aKillExplainsNothingLongAfterTheRestart() {
+        failures.accept(new Event.NodeEnded(2, now, Event.Ending.KILLED, ""));
+        failures.accept(new Event.NodeStarted(2, now, true, true, 0, 0, ""));
+        now += 60_000;
+        elect();
+        loseMember();
+
+        assertThat(failures.found()).hasSize(2);
+    }
 }
