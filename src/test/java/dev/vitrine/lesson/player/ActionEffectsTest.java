@@ -30,13 +30,16 @@ final class ActionEffectsTest extends EventsByHand {
 
     private void assertEffect(Effect expected, Action... actions) {
         for (Action action : actions) {
-            assertThat(effects.of(action, projector.snapshot())).as("%s", action).isEqualTo(expected);
+            assertThat(effects.of(action, projector.snapshot()))
+                    .as("%s", action)
+                    .isEqualTo(expected);
         }
     }
 
     private static Action create(
             String name, int partitions, int copies, List<List<Integer>> replicas, String minIsr) {
-        return new Action.CreateTopic(new TopicPlan(name, partitions, copies, replicas, Map.of(MIN_ISR, minIsr)));
+        return new Action.CreateTopic(
+                new TopicPlan(name, partitions, copies, replicas, Map.of(MIN_ISR, minIsr)));
     }
 
     private static Action setOffsets(String group, int partition, Position position) {
@@ -45,7 +48,10 @@ final class ActionEffectsTest extends EventsByHand {
 
     @Test
     void aTopicIsCreatedWhenItIsLikeItsPlan() {
-        assertEffect(Effect.THERE, create("orders", 1, 3, List.of(), "3"), create("orders", 1, 3, List.of(ALL), "3"));
+        assertEffect(
+                Effect.THERE,
+                create("orders", 1, 3, List.of(), "3"),
+                create("orders", 1, 3, List.of(ALL), "3"));
         assertEffect(
                 Effect.MISSING,
                 create("clicks", 1, 3, List.of(), "3"),
@@ -57,7 +63,10 @@ final class ActionEffectsTest extends EventsByHand {
 
     @Test
     void partitionsAreAddedAndTopicsDeletedWhenTheSnapshotSaysSo() {
-        assertEffect(Effect.THERE, new Action.CreatePartitions("orders", 1, List.of()), new Action.DeleteTopic("clicks"));
+        assertEffect(
+                Effect.THERE,
+                new Action.CreatePartitions("orders", 1, List.of()),
+                new Action.DeleteTopic("clicks"));
         assertEffect(
                 Effect.MISSING,
                 new Action.CreatePartitions("orders", 2, List.of()),
@@ -70,7 +79,9 @@ final class ActionEffectsTest extends EventsByHand {
         assertEffect(Effect.MISSING, toTwo);
 
         List<Integer> none = List.of();
-        emit(new Event.PartitionChanged(1, now, "orders", 0, ALL, none, List.of(3), ALL, none, none, 1, 0, 99));
+        emit(
+                new Event.PartitionChanged(
+                        1, now, "orders", 0, ALL, none, List.of(3), ALL, none, none, 1, 0, 99));
 
         assertEffect(Effect.THERE, toTwo);
     }
@@ -114,7 +125,10 @@ final class ActionEffectsTest extends EventsByHand {
     void aSettingOfATopicIsSetWhenTheTopicHasIt() {
         Owner orders = new Owner.Topic("orders");
 
-        assertEffect(Effect.THERE, new Action.Configure(orders, MIN_ISR, "3"), new Action.Configure(orders, "retention.ms", null));
+        assertEffect(
+                Effect.THERE,
+                new Action.Configure(orders, MIN_ISR, "3"),
+                new Action.Configure(orders, "retention.ms", null));
         assertEffect(Effect.MISSING, new Action.Configure(orders, MIN_ISR, "2"));
     }
 

@@ -43,12 +43,18 @@ final class AnswerCheckerTest extends EventsByHand {
     }
 
     private static Question.Choice leads(int broker) {
-        return new Question.Choice("number " + broker, null, new ParsedExpression(Conditions.equal(LEADER, broker)));
+        return new Question.Choice(
+                "number " + broker, null, new ParsedExpression(Conditions.equal(LEADER, broker)));
     }
 
     private AnswerResult check(Question question) {
         EvaluationInput input =
-                new EvaluationInput(projector.snapshot(), new Ledger(), Map.of(), _ -> false, (_, _) -> OptionalLong.empty());
+                new EvaluationInput(
+                        projector.snapshot(),
+                        new Ledger(),
+                        Map.of(),
+                        _ -> false,
+                        (_, _) -> OptionalLong.empty());
         return AnswerChecker.of(question, GIVEN, new ExpressionEvaluator(input));
     }
 
@@ -70,7 +76,8 @@ final class AnswerCheckerTest extends EventsByHand {
 
     @Test
     void aQuestionWithoutExactlyOneRightAnswerGetsNoVerdict() {
-        Question unknown = new Question.OfBroker("Who leads?", new ParsedExpression(leaderOf("clicks")));
+        Question unknown =
+                new Question.OfBroker("Who leads?", new ParsedExpression(leaderOf("clicks")));
 
         assertThatThrownBy(() -> check(whoLeads(1, 3))).hasMessageEndingWith("but has 0");
         assertThatThrownBy(() -> check(whoLeads(2, 2))).hasMessageEndingWith("but has 2");

@@ -55,7 +55,10 @@ final class StateComparisonTest extends EventsByHand {
         kill(2);
         partition("__consumer_offsets", 0, ALL, 1, 0, Reason.NONE);
 
-        assertThat(condition(false)).isEqualTo("up(1) and not up(2) and up(3) and leader(orders-0) == 1" + " and isr(orders-0) == {1, 2, 3} and logEnd(orders-0, 1) >= 10");
+        assertThat(condition(false))
+                .isEqualTo(
+                        "up(1) and not up(2) and up(3) and leader(orders-0) == 1"
+                                + " and isr(orders-0) == {1, 2, 3} and logEnd(orders-0, 1) >= 10");
     }
 
     @Test

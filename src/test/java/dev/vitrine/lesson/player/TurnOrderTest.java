@@ -1,12 +1,10 @@
 package dev.vitrine.lesson.player;
 
-import dev.vitrine.workload.TransactionCall;
-
-import dev.vitrine.workload.ConsumerPlan;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Action;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.TransactionCall;
 
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +42,7 @@ final class TurnOrderTest {
 
         assertThat(due(ann, ben)).containsExactly(ann, ben);
         assertThat(due(ann, new Action.StopClient("ann"))).containsExactly(ann);
-        assertThat(due(begin, new Action.Transact("shop", TransactionCall.COMMIT))).containsExactly(begin);
+        assertThat(due(begin, new Action.Transact("shop", TransactionCall.COMMIT)))
+                .containsExactly(begin);
     }
 }

@@ -1,11 +1,10 @@
 package dev.vitrine.projection.cause;
 
-import dev.vitrine.fault.Fault;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.EventsByHand;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
@@ -436,7 +435,14 @@ final class CauseChainTest extends EventsByHand {
     }
 
     private void fellBehind(int follower) {
-        emit(new Event.IsrProposed(1, now, "orders", 0, List.of(1), new Reason.FollowersFellBehind(List.of(follower), 3000)));
+        emit(
+                new Event.IsrProposed(
+                        1,
+                        now,
+                        "orders",
+                        0,
+                        List.of(1),
+                        new Reason.FollowersFellBehind(List.of(follower), 3000)));
     }
 
     @Test
@@ -448,7 +454,11 @@ final class CauseChainTest extends EventsByHand {
         emit(new Event.BrokerFencingChanged(1, now, 3, 9, false, false));
         applied(Reason.NONE);
 
-        assertThat(chainOf(3)).containsExactly("the controller unfences broker 3", "broker 3 registers", "broker 3 starts");
+        assertThat(chainOf(3))
+                .containsExactly(
+                        "the controller unfences broker 3",
+                        "broker 3 registers",
+                        "broker 3 starts");
     }
 
     @Test
@@ -458,7 +468,8 @@ final class CauseChainTest extends EventsByHand {
         assertThat(text(why(ORDERS_0))).endsWith("broker 1 is stopping");
 
         role(1, 1, Event.QuorumRole.RESIGNED, 1, new Reason.Stopping());
-        assertThat(chainOf(1)).containsExactly("broker 1 resigns as leader of epoch 1", "broker 1 is stopping");
+        assertThat(chainOf(1))
+                .containsExactly("broker 1 resigns as leader of epoch 1", "broker 1 is stopping");
 
         emit(new Event.NodeEnded(1, now, Event.Ending.STOPPED, ""));
         assertThat(chainOf(1)).containsExactly("broker 1 has stopped", "broker 1 is stopping");
@@ -529,7 +540,12 @@ final class CauseChainTest extends EventsByHand {
         assertThat(text(why(client))).containsExactly("billing-1 stops", "billing-1 is stopping");
 
         consumer("billing-1");
-        emit(new Event.ClientStopped(Event.OUTSIDE, now, "billing-1", new Reason.ClientFailed("KafkaException", "no")));
+        emit(
+                new Event.ClientStopped(
+                        Event.OUTSIDE,
+                        now,
+                        "billing-1",
+                        new Reason.ClientFailed("KafkaException", "no")));
         assertThat(text(why(client)))
                 .as("nobody asked this time")
                 .singleElement()
@@ -547,7 +563,8 @@ final class CauseChainTest extends EventsByHand {
 
         group("Empty", 1);
         emit(new Event.GroupDeleted(1, now, "billing", new Reason.GroupEmpty()));
-        assertThat(text(why(billing))).containsExactly("group billing is deleted", "group billing: Empty, generation 1");
+        assertThat(text(why(billing)))
+                .containsExactly("group billing is deleted", "group billing: Empty, generation 1");
     }
 
     @Test
@@ -556,9 +573,12 @@ final class CauseChainTest extends EventsByHand {
         group("PreparingRebalance", 1, "billing-1");
         partition("orders", 1, ALL, 1, 0, new Reason.PartitionsAdded(2, 1));
         group("Stable", 2, "billing-1");
-        emit(new Event.GroupTopicChanged(1, now, "billing", "orders", new Reason.PartitionsAdded(2, 1)));
+        emit(
+                new Event.GroupTopicChanged(
+                        1, now, "billing", "orders", new Reason.PartitionsAdded(2, 1)));
 
-        assertThat(kinds(why(new Subject.OfGroup("billing")))).containsExactly(Kind.GROUP, Kind.PARTITION);
+        assertThat(kinds(why(new Subject.OfGroup("billing"))))
+                .containsExactly(Kind.GROUP, Kind.PARTITION);
     }
 
     @Test
@@ -566,7 +586,8 @@ final class CauseChainTest extends EventsByHand {
         emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 14));
 
         assertThat(text(why(ORDERS_0)))
-                .startsWith("5 acknowledged records of checkout in orders-0 are lost, from offset 10");
+                .startsWith(
+                        "5 acknowledged records of checkout in orders-0 are lost, from offset 10");
     }
 
     @Test
@@ -601,7 +622,8 @@ final class CauseChainTest extends EventsByHand {
     void everyKeptChangeIsFoundByItsNumberAndNoOther() {
         List<ClusterChange> changes = projector.snapshot().diagnostics().changes();
 
-        assertThat(CauseChain.find(changes, changes.getFirst().seq())).isEqualTo(changes.getFirst());
+        assertThat(CauseChain.find(changes, changes.getFirst().seq()))
+                .isEqualTo(changes.getFirst());
         assertThat(CauseChain.find(changes, changes.getLast().seq() + 1)).isNull();
     }
 

@@ -1,18 +1,16 @@
 package dev.vitrine.projection.cause;
 
-import org.apache.kafka.common.utils.Utils;
-
-import dev.vitrine.projection.snapshot.ClusterChange;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.projection.EventsByHand;
+import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Subject;
 
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -438,7 +436,8 @@ final class ErrorCausesTest extends EventsByHand {
         answer("Produce", "CORRUPT_MESSAGE", "orders-0", ORDERS);
         answer("Fetch", "CORRUPT_MESSAGE", "orders-0", ORDERS);
         ClusterChange last = lastError();
-        assertThat(last.text()).isEqualTo("broker 1 answers checkout's Fetch of orders-0: CORRUPT_MESSAGE");
+        assertThat(last.text())
+                .isEqualTo("broker 1 answers checkout's Fetch of orders-0: CORRUPT_MESSAGE");
 
         answer("Produce", "CORRUPT_MESSAGE", "orders-0", ORDERS);
         assertThat(lastError()).isEqualTo(last);
@@ -506,6 +505,8 @@ final class ErrorCausesTest extends EventsByHand {
         answer("Heartbeat", "NOT_COORDINATOR", "billing", Map.of());
 
         assertThat(why(new Subject.OfClient("checkout")).links().get(1).about())
-                .isEqualTo(new Subject.OfPartition("__consumer_offsets", Utils.abs("billing".hashCode()) % 5));
+                .isEqualTo(
+                        new Subject.OfPartition(
+                                "__consumer_offsets", Utils.abs("billing".hashCode()) % 5));
     }
 }

@@ -23,7 +23,9 @@ final class ObstaclesTest extends EventsByHand {
     }
 
     private void asksToJoin(String client, int node) {
-        emit(new Event.RequestReceived(node, now, 1, Event.OUTSIDE, client, "JoinGroup", 9, 1, 100, "", Map.of()));
+        emit(
+                new Event.RequestReceived(
+                        node, now, 1, Event.OUTSIDE, client, "JoinGroup", 9, 1, 100, "", Map.of()));
     }
 
     @Test
@@ -38,7 +40,8 @@ final class ObstaclesTest extends EventsByHand {
                 .singleElement()
                 .satisfies(left -> {
                     assertThat(left.fault().text()).isEqualTo("cut 1 2");
-                    assertThat(left.change()).isEqualTo(first.diagnostics().changes().getLast().seq());
+                    assertThat(left.change())
+                            .isEqualTo(first.diagnostics().changes().getLast().seq());
                 });
     }
 
@@ -50,7 +53,9 @@ final class ObstaclesTest extends EventsByHand {
         answer("Heartbeat", "NONE", "billing", Map.of());
         assertThat(obstacles().joining()).isEqualTo(Map.of("ann", 1, "ben", 1, "cem", 2));
 
-        emit(new Event.ResponseSent(1, now, 1, Event.OUTSIDE, "ann", "JoinGroup", 1, 50, 0, "NONE"));
+        emit(
+                new Event.ResponseSent(
+                        1, now, 1, Event.OUTSIDE, "ann", "JoinGroup", 1, 50, 0, "NONE"));
         kill(2);
 
         assertThat(obstacles().joining()).isEqualTo(Map.of("ben", 1));

@@ -1,6 +1,7 @@
 package dev.vitrine.projection.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
@@ -164,6 +165,56 @@ final class IncidentsTest extends EventsByHand {
         assertThat(incidents(Kind.REBALANCE_LOOP)).isEmpty();
     }
 
+    @Test
+    void rebalancesOfALoopThatIsOverDoNotCountForTheNext() {
+        fiveRebalances(4_000);
+        at(206_000);
+        at(230_000);
+
+        comesBack(231_000);
+        at(233_000);
+
+        assertThat(incidents(Kind.REBALANCE_LOOP)).noneMatch(Incident::lasts).hasSize(1);
+    }
+
+    @Test
+    void consumerThatCrashesAndIsStartedByHandMakesNoLoop() {
+        settledGroup();
+        for (int i = 0; i < 6; i++) {
+            emit(new Event.ClientStopped(Event.OUTSIDE, now, "billing-1", Reason.NONE));
+            dropsOut(now + 1_000);
+            startsAgain();
+        }
+        at(now + 2_000);
+
+        assertThat(incidents(Kind.REBALANCE_LOOP)).isEmpty();
+    }
+
+    @Test
+    void returnOfAConsumerThatIsStartedByHandDoesNotCount() {
+        settledGroup();
+        for (int i = 1; i < RebalanceLoops.REBALANCES; i++) {
+            dropsOut(now + 1_000);
+            startsAgain();
+        }
+        at(now + 2_000);
+
+        assertThat(incidents(Kind.REBALANCE_LOOP)).isEmpty();
+    }
+
+    private void startsAgain() {
+        emit(
+                new Event.ClientStarted(
+                        Event.OUTSIDE,
+                        now,
+                        "billing-1",
+                        Event.ClientKind.CONSUMER,
+                        "orders",
+                        "billing",
+                        Map.of()));
+        comesBack(now + 1_000);
+    }
+
     // ---- lag -----------------------------------------------------------------------------------
 
     /// The group has committed up to there, and so much is written.
@@ -259,6 +310,27 @@ final class IncidentsTest extends EventsByHand {
         assertThat(incidents(Kind.GROWING_LAG)).isEmpty();
     }
 
+    @Test
+    void largeLagThatStaysTheSameDoesNotGrow() {
+        settledGroup();
+        for (int i = 0; i <= 45; i++) {
+            stands(200_000 + i * 1_000L, 0, 50_000);
+        }
+
+        assertThat(incidents(Kind.GROWING_LAG)).isEmpty();
+    }
+
+    @Test
+    void troubleOfAGroupEndsWithTheGroup() {
+        run(34, 200, 20);
+        emit(new Event.GroupDeleted(1, now, "billing", new Reason.DeletionRequested()));
+        at(now + 1_000);
+        assertThat(incidents(Kind.GROWING_LAG)).noneMatch(Incident::lasts).hasSize(1);
+
+        stands(now + 1_000, 0, 9_000);
+        assertThat(incidents(Kind.GROWING_LAG)).as("a new group of that name").hasSize(1);
+    }
+
     // ---- brokers and partitions ----------------------------------------------------------------
 
     @Test
@@ -287,5 +359,19 @@ final class IncidentsTest extends EventsByHand {
         fresh.apply(new Event.PartitionChanged(1, 1_001, "orders", 0, ALL, List.of(1), 1, 0, 1));
         fresh.apply(new Event.MetadataApplied(1, 1_002, 1, 1, "Some", "words", Reason.NONE));
         assertThat(fresh.snapshot().diagnostics().incidents()).isEmpty();
+    }
+
+    @Test
+    void incidentsAreCountedAndListedByTheirBeginnings() {
+        kill(2);
+        partition(List.of(1), -1, 1, Reason.NONE);
+        partition(ALL, 1, 2, Reason.NONE);
+
+        assertThat(projector.snapshot().diagnostics().incidents())
+                .extracting(Incident::kind, Incident::count, Incident::lasts)
+                .containsExactly(
+                        tuple(Kind.BROKERS_DOWN, 1L, true),
+                        tuple(Kind.LEADERLESS, 1L, false),
+                        tuple(Kind.UNDER_REPLICATED, 1L, false));
     }
 }

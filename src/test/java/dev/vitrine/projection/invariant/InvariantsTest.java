@@ -7,9 +7,11 @@ import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.event.Reason;
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.event.TransactionState;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.InvariantResult;
+import dev.vitrine.projection.snapshot.Subject;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -490,6 +492,127 @@ final class InvariantsTest {
         assertThat(violated()).isEmpty();
     }
 
+    @Test
+    void aViolationIsCountedAndSaysWhereItIs() {
+        assertThat(projector.violated()).isNull();
+        long firstCheckMs = check("high-watermark").sinceMs();
+        emit(high(1, 10));
+        assertThat(check("high-watermark").sinceMs()).isPositive().isEqualTo(firstCheckMs);
+
+        emit(high(2, 11));
+
+        InvariantResult result = check("high-watermark");
+        assertThat(projector.violated()).isEqualTo(result);
+        assertThat(result.violations()).isEqualTo(1);
+        assertThat(result.newest().getFirst().text())
+                .isEqualTo("orders-0 at broker 2: high watermark 11, log end 10");
+        assertThat(result.newest().getFirst().about())
+                .isEqualTo(new Subject.OfReplica("orders", 0, 2));
+    }
+
+    @Test
+    void metadataThatNamesAnotherLeaderOfTheSameEpoch() {
+        emit(changed(2, List.of(1, 2, 3), 2, 4, 8));
+
+        assertOnlyViolated("one-leader", "broker 1 and broker 2");
+    }
+
+    @Test
+    void anEpochOfABrokerThatGoesBack() {
+        for (long epoch : new long[] {5, 5, 4}) {
+            emit(new Event.BrokerRegistered(1, now, 2, epoch, "localhost", 9_092, ""));
+        }
+
+        assertOnlyViolated("epochs-grow", "broker 2's epoch went from 5 to 4 at node 1");
+    }
+
+    @Test
+    void anEpochOfTheQuorumThatGoesBack() {
+        for (int epoch : new int[] {5, 5, 4}) {
+            emit(
+                    new Event.QuorumRoleTaken(
+                            2, now, epoch, Event.QuorumRole.FOLLOWER, 1, Reason.NONE));
+        }
+
+        assertOnlyViolated("epochs-grow", "node 2 went from epoch 5 of the quorum to 4");
+    }
+
+    @Test
+    void aPartitionEpochThatGoesBack() {
+        emit(changed(2, List.of(1, 2, 3), 1, 4, 7));
+        emit(changed(2, List.of(1, 2, 3), 1, 4, 6));
+
+        assertOnlyViolated("epochs-grow", "partition epoch 7 → 6");
+    }
+
+    @Test
+    void aFollowerThatAppendsInAnotherEpochThanItsLeader() {
+        emit(new Event.LogTruncated(2, now, "orders", 0, 9, 10));
+        emit(high(2, 9));
+        assertThat(check("same-log").checked()).isEqualTo(1);
+
+        emit(appended(2, 9, 9, 5));
+        emit(high(2, 10));
+
+        assertOnlyViolated("same-log", "offset 9: epoch 5 at broker 2, epoch 4 at its leader");
+    }
+
+    @Test
+    void aLostGuaranteeOfOnePartitionExcusesNoOther() {
+        for (TopicPartition other :
+                List.of(new TopicPartition("orders", 1), new TopicPartition("clicks", 0))) {
+            emit(
+                    new Event.PartitionChanged(
+                            1,
+                            now,
+                            other.topic(),
+                            other.partition(),
+                            List.of(1),
+                            List.of(1),
+                            1,
+                            0,
+                            0));
+        }
+        emit(changed(1, List.of(1), 1, 4, 8));
+        emit(damaged(1, "orders", 1));
+        emit(damaged(1, "clicks", 0));
+        producer("all");
+
+        lose();
+
+        assertOnlyViolated("nothing-lost", "orders-0: offsets 8 to 9 of checkout");
+    }
+
+    private Event.LogCut damaged(int node, String topic, int partition) {
+        Reason why = new Reason.LogDamaged(Reason.Damage.CHECKSUM, 0, 0);
+        return new Event.LogCut(node, now, topic, partition, "0.log", 400, 8, 100, why, true);
+    }
+
+    @Test
+    void recordsMayBeLostWhenOnlyAReplicaThatLostPowerStaysInSync() {
+        producer("all");
+        losePower(1);
+        emit(changed(2, List.of(1), 1, 4, 8));
+        lose();
+
+        assertThat(violated()).isEmpty();
+        assertNotChecked("orders-0", "the disk of broker 1 lost data");
+    }
+
+    @Test
+    void onlyProducersWithAcksAllCountAsChecked() {
+        producer("all");
+        emit(new Event.ProducerProgressed(Event.OUTSIDE, now, "checkout", 1, 1, 0, 0));
+        assertThat(check("nothing-lost").checked()).isEqualTo(1);
+
+        producer("1");
+        producer("1");
+        emit(new Event.ProducerProgressed(Event.OUTSIDE, now, "checkout", 1, 1, 0, 0));
+
+        assertThat(check("nothing-lost").checked()).isEqualTo(1);
+        assertNotChecked("records of checkout");
+    }
+
     // ---- what a correct cluster does under faults, and must not trip ----------------------------
 
     @Test
@@ -627,5 +750,83 @@ final class InvariantsTest {
         assertThat(violated()).isEmpty();
         emit(high(1, 21));
         assertThat(violated()).extracting(InvariantResult::id).contains("high-watermark");
+    }
+
+    @Test
+    void nothingIsComparedWithWhatCameBeforeEventsWereLeftOut() {
+        commit(1, 5, 900, false);
+        commit(1, 8, 950, false);
+        emit(payments(TransactionState.PREPARE_COMMIT));
+        projector.inOrder(false);
+        projector.inOrder(true);
+
+        commit(2, 5, 900, true);
+        emit(marker(false));
+        emit(high(1, 9));
+
+        assertThat(violated()).isEmpty();
+    }
+
+    @Test
+    void aFollowerMayCopyTheMarkerOfAnEarlierTransaction() {
+        emit(payments(TransactionState.PREPARE_COMMIT));
+        emit(
+                new Event.LogTransactionChanged(
+                        2, now, "orders", 0, new Event.LogTransaction(7, 2, 4, false)));
+
+        assertThat(violated()).isEmpty();
+    }
+
+    @Test
+    void aTopicWithTheNameOfADeletedOneBeginsWithItsOwnEpochs() {
+        emit(new Event.TopicDeleted(1, now, "orders", "id-1"));
+        emit(new Event.TopicCreated(1, now, "orders", "id-2", Map.of()));
+        emit(changed(1, List.of(2), 2, 0, 0));
+
+        assertThat(violated()).isEmpty();
+    }
+
+    @Test
+    void commitsEndWithTheirGroupOrTheirTopicAndWithNoOther() {
+        for (Event end :
+                List.of(
+                        new Event.GroupDeleted(1, now, "billing", Reason.NONE),
+                        new Event.TopicDeleted(1, now, "orders", "id-1"))) {
+            commit(1, 5, 900, false);
+            commit(1, 8, 950, false);
+            emit(end);
+            commit(2, 5, 900, true);
+            assertThat(violated()).isEmpty();
+        }
+
+        commit(1, 8, 950, false);
+        emit(new Event.GroupDeleted(1, now, "others", Reason.NONE));
+        emit(new Event.TopicDeleted(1, now, "clicks", "id-9"));
+        commit(2, 5, 900, true);
+        assertOnlyViolated("commits-stay", "finds the older offset 5");
+    }
+
+    @Test
+    void aReplicaThatHasNotOpenedItsLogYetIsNotCompared() {
+        emit(new Event.NodeStarted(2, now, true, true, 9_092, 0, ""));
+        emit(new Event.ReplicaDeleted(3, now, "orders", 0));
+        emit(appended(1, 10, 10, 4));
+        emit(high(1, 11));
+
+        assertThat(violated()).isEmpty();
+    }
+
+    @Test
+    void metadataThatAWipedVoterHasLostIsNeverComparedAgain() {
+        applied(1, 40, 5, "topic a is created");
+        emit(new Event.FaultInjected(Event.OUTSIDE, now, "wipe 3"));
+        applied(3, 40, 6, "topic b is created");
+        applied(3, 41, 6, "topic c is created");
+
+        applied(1, 41, 5, "topic d is created");
+        emit(changed(1, List.of(2), 2, 3, 6));
+        emit(changed(1, List.of(2), 2, 4, 7));
+
+        assertThat(violated()).isEmpty();
     }
 }

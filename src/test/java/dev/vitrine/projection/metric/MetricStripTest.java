@@ -1,16 +1,12 @@
 package dev.vitrine.projection.metric;
 
-import java.util.Objects;
-
-import dev.vitrine.projection.cause.CauseChain;
-
-import dev.vitrine.projection.snapshot.ClusterChange;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.projection.EventsByHand;
+import dev.vitrine.projection.cause.CauseChain;
+import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Metrics;
 import dev.vitrine.projection.snapshot.Metrics.Latency;
 import dev.vitrine.projection.snapshot.Metrics.Metric;
@@ -22,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// The metrics one by one: their names, whether they alarm, and which second they belong to.
 final class MetricStripTest extends EventsByHand {
