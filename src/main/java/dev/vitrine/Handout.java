@@ -91,6 +91,7 @@ final class Handout implements Callable<Integer> {
             LessonTranscript transcript =
                     new LessonTranscript(
                             parsed, new SvgStage(new LessonStage(player, feed, in.texts())));
+            player.setHurrying(true);
             Outcome outcome = player.play(transcript);
             PrintWriter err = spec.commandLine().getErr();
             if (!outcome.broken().isEmpty()) {

@@ -92,8 +92,10 @@ final class Play implements Callable<Integer> {
     @Option(
             names = "--speed",
             paramLabel = "N",
-            description = "The speed of the cluster's time: 1 is normal, 0.1 is ten times slower.")
-    private double speed = 1;
+            description =
+                    "The speed of the cluster's time: 1 is real time, 0.1 is ten times slower."
+                            + " Default: 1 in a window; without one, idle time is skipped.")
+    private @Nullable Double speed;
 
     @Mixin private LanguageOption in = new LanguageOption();
 
@@ -157,6 +159,7 @@ final class Play implements Callable<Integer> {
         text.open(parsed, chosen.word());
         Player player = Player.open(parsed, chosen, hub, adjust);
         player.cluster().clock().setSlowdown(slowdown());
+        player.setHurrying(speed == null);
         player.setWaitMsMax(patience * 1_000L);
         return player;
     }
@@ -217,6 +220,9 @@ final class Play implements Callable<Integer> {
     }
 
     private int slowdown() {
+        if (speed == null) {
+            return 1;
+        }
         long times = speed > 0 ? Math.round(1 / speed) : 0;
         if (speed > 1 || times < 1 || times > TimeCommand.SLOWDOWN_MAX) {
             throw new CommandException(

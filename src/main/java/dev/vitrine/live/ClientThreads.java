@@ -29,7 +29,10 @@ final class ClientThreads implements Clock {
     @Override
     public long nowMs() {
         if (Thread.currentThread() instanceof KafkaThread thread) {
-            workers.computeIfAbsent(thread, _ -> keeper.new Worker(thread.getName())).checkIn();
+            TimeKeeper.Worker worker =
+                    workers.computeIfAbsent(thread, _ -> keeper.new Worker(thread.getName()));
+            worker.checkIn();
+            worker.worked();
         }
         return clock.nowMs();
     }
@@ -53,6 +56,31 @@ final class ClientThreads implements Clock {
                 worker.checkIn();
             }
         });
+    }
+
+    /// How far the time may be skipped; `Long.MIN_VALUE` while a thread has work to do.
+    ///
+    /// @param wokenAtMs when the clients were last woken up
+    long idleUntilMs(long wokenAtMs) {
+        long untilMs = Long.MAX_VALUE;
+        for (Map.Entry<Thread, TimeKeeper.Worker> each : workers.entrySet()) {
+            Thread thread = each.getKey();
+            long workedAtMs = each.getValue().workedAtMs();
+            switch (thread.getState()) {
+                case NEW, TERMINATED, WAITING -> {
+                    // It has no timer.
+                }
+                // Its timer runs in real time, and some of these threads cannot be woken up.
+                case TIMED_WAITING, BLOCKED ->
+                        untilMs = Math.min(untilMs, workedAtMs + TimeKeeper.LEAD_MS);
+                case RUNNABLE -> {
+                    if (workedAtMs < wokenAtMs || !isWaiting(thread)) {
+                        return Long.MIN_VALUE;
+                    }
+                }
+            }
+        }
+        return untilMs;
     }
 
     /// A thread that waits for its sockets is runnable for the JVM, but in native code.

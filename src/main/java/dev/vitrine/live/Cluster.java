@@ -61,6 +61,7 @@ public final class Cluster implements AutoCloseable {
             new ConcurrentSkipListMap<>();
     private final Injector injector;
     private final Stepper stepper;
+    private final TimeSkipper skipper;
     private final Thread atExit = new Thread(this::close, "vitrine-close");
     private boolean closed;
 
@@ -69,6 +70,7 @@ public final class Cluster implements AutoCloseable {
         this.keeper = new TimeKeeper(clock);
         this.injector = new Injector(this, members, network, clock, this::emit);
         this.stepper = new Stepper(members, clock);
+        this.skipper = new TimeSkipper(members.values(), clock, keeper);
         this.config = config;
         this.settings = config.check();
         this.hub = hub;
@@ -467,6 +469,16 @@ public final class Cluster implements AutoCloseable {
             }
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /// Moves the time forward a little if it runs at its normal speed, and all nodes and all
+    /// threads that use [#clientClock] only wait. It does not know of outside clients. Only one
+    /// thread may call it.
+    ///
+    /// @param wakeClients lets those threads read the clock again
+    /// @return whether time was skipped
+    public boolean skipIdleTime(Runnable wakeClients) {
+        return skipper.skip(wakeClients);
     }
 
     /// Lets one thing happen while the time is paused: a node handles the input that has waited

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
 /// The time of one cluster. It can run slower than real time, or pause; it never goes back. It
-/// waits for threads that get no processor ([TimeKeeper]). The dates that it gives to clients are
+/// waits for threads that get no processor ([TimeKeeper]), and can skip idle time ([TimeSkipper]). The dates that it gives to clients are
 /// the machine's ([OutsideClock]).
 ///
 /// It may be read and set from any thread. A change takes effect at once: threads that wait for a
@@ -20,6 +20,10 @@ public final class DilatableClock implements Clock {
 
     /// While the time waits, a thread looks at it again after this long at the earliest.
     private static final long WAITING_LOOK_NANOS = 5 * NANOS_PER_MS;
+
+    /// The dates reflect skipped time in parts of this length. There are too many skips to remember
+    /// each of them.
+    private static final long UNDATED_SKIP_NANOS_MAX = 200 * NANOS_PER_MS;
 
     private final LongSupplier nanoTime;
     private final OutsideClock outside;
@@ -33,6 +37,9 @@ public final class DilatableClock implements Clock {
 
     /// The part of [#waitedNanos] that the dates do not reflect yet.
     private long undatedNanos;
+
+    /// The skipped time that the dates do not reflect yet.
+    private long undatedSkipNanos;
 
     private boolean waitsForNobody;
 
@@ -147,6 +154,30 @@ public final class DilatableClock implements Clock {
         if (isDated) {
             emitDate();
         }
+    }
+
+    /// Moves the time forward to `atMs`, or to its limit. It wakes up no thread.
+    ///
+    /// @return false if it is there already, or does not run at its normal speed
+    synchronized boolean skipTo(long atMs) {
+        Pace old = pace;
+        long now = nanoTime.getAsLong();
+        long toNanos = Math.min(Math.max(0, atMs) * NANOS_PER_MS, old.limitNanos);
+        long skippedNanos = toNanos - old.engineNanosAt(now);
+        if (old.paused || old.slowdown > 1 || skippedNanos <= 0) {
+            return false;
+        }
+        if (undatedSkipNanos == 0) {
+            outside.bend();
+        }
+        pace = new Pace(toNanos, now, 1, false, old.limitNanos);
+        undatedSkipNanos += skippedNanos;
+        if (undatedSkipNanos >= UNDATED_SKIP_NANOS_MAX) {
+            undatedSkipNanos = 0;
+            outside.bend();
+            emitDate();
+        }
+        return true;
     }
 
     /// How long the time has waited since its start, in real time.

@@ -45,6 +45,8 @@ final class LiveNode {
     /// How long a command may wait for the input that the node is handling.
     private static final long ANSWER_MS_MAX = 10_000;
 
+    private static final long WORKING = Long.MIN_VALUE;
+
     private final NodeConfig config;
     private final NodeFactory factory;
     private final Ports ports;
@@ -65,6 +67,9 @@ final class LiveNode {
 
     /// When the current write to a slow disk ends. The node does nothing else before.
     private long busyUntilMs = Long.MIN_VALUE;
+
+    /// Until when the thread waits if nothing arrives, by the cluster's clock; or [#WORKING].
+    private volatile long idleUntilMs = WORKING;
 
     /// How the node must end; null until that is decided.
     private volatile Event.@Nullable Ending ending;
@@ -116,6 +121,16 @@ final class LiveNode {
 
     State state() {
         return state;
+    }
+
+    /// How far the cluster's time may be skipped; `Long.MIN_VALUE` while the node has work to do.
+    ///
+    /// @param wokenAtMs when it was last woken up
+    long idleUntilMs(long wokenAtMs) {
+        if (state == State.PAUSED) {
+            return Long.MAX_VALUE;
+        }
+        return worker.workedAtMs() < wokenAtMs ? WORKING : idleUntilMs;
     }
 
     /// Completes when the node is down, its sockets and files are closed and its ports are
@@ -370,7 +385,7 @@ final class LiveNode {
     }
 
     private void dutyCycle(Node node) throws IOException {
-        transport.select(isBusy() ? busyUntilMs : deadlineMs, isBusy(), worker.nanosToCheckIn());
+        awaitWork();
         worker.checkIn();
         runCommands(node);
         while (state == State.PAUSED && ending == null) {
@@ -395,6 +410,15 @@ final class LiveNode {
             }
         }
         afterInputs(node);
+    }
+
+    private void awaitWork() throws IOException {
+        long dueMs = isBusy() ? busyUntilMs : deadlineMs;
+        long nextMs = transport.nextWorkMs(dueMs, isBusy());
+        worker.worked();
+        idleUntilMs = nextMs == WORKING ? WORKING : clock.clusterMs(nextMs);
+        transport.select(dueMs, isBusy(), worker.nanosToCheckIn());
+        idleUntilMs = WORKING;
     }
 
     /// Lets the node do what is due, and writes what it has sent; later, if its disk is slow.

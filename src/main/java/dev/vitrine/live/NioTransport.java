@@ -245,15 +245,22 @@ final class NioTransport implements Transport {
         }
     }
 
+    /// When [#select] ends if nothing arrives, by the node's clock; `Long.MIN_VALUE` for at once.
+    long nextWorkMs(long deadlineMs, boolean isBusy) {
+        return !isBusy && (!inbox.isEmpty() || !outbox.isEmpty())
+                ? Long.MIN_VALUE
+                : Math.min(deadlineMs, Math.min(nextSweepMs, gates.nextDueMs()));
+    }
+
     private long waitMs(long deadlineMs, boolean isBusy, long nanosMax) {
         if (pace.isPaused()) {
             return SELECT_MS_MAX;
         }
-        if (!isBusy && (!inbox.isEmpty() || !outbox.isEmpty())) {
+        long nextMs = nextWorkMs(deadlineMs, isBusy);
+        if (nextMs == Long.MIN_VALUE) {
             return 0;
         }
         // A node whose next deadline is now gets a pause of 1 ms.
-        long nextMs = Math.min(deadlineMs, Math.min(nextSweepMs, gates.nextDueMs()));
         long nanos = clock.nanosUntil(Math.max(nextMs, clock.nowMs() + 1));
         nanos = Math.min(nanos, Math.min(nanosMax, acceptors.nanosToPause()));
         return nanos == Long.MAX_VALUE

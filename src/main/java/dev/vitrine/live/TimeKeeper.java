@@ -43,6 +43,9 @@ final class TimeKeeper implements AutoCloseable {
     /// The workers that are not away. Guarded by `this`.
     private final List<Worker> workers = new ArrayList<>();
 
+    /// When a node or a client has last worked.
+    private volatile long workedAtNanos = System.nanoTime();
+
     private volatile boolean closed;
 
     TimeKeeper(DilatableClock clock) {
@@ -66,10 +69,22 @@ final class TimeKeeper implements AutoCloseable {
         return lag.isNoticeable() && !clock.isPaused();
     }
 
+    /// Whether no node and no client has worked for this long, in real time.
+    boolean isQuietFor(long nanos) {
+        return System.nanoTime() - workedAtNanos >= nanos;
+    }
+
+    /// Checks in for the keeper, and for the clients that only wait.
+    void checkInWaiting() {
+        self.checkIn();
+        clients.checkInWaiting();
+    }
+
     /// A thread for which the time waits, from its first check-in until it leaves.
     final class Worker {
         private final String name;
         private volatile long checkedInMs = AWAY;
+        private volatile long workedAtMs;
 
         Worker(String name) {
             this.name = name;
@@ -82,6 +97,16 @@ final class TimeKeeper implements AutoCloseable {
             if (lastMs == AWAY || nowMs - lastMs >= CHECK_IN_GAP_MS_MIN) {
                 update(this, nowMs);
             }
+        }
+
+        /// The thread has worked until now. Unlike a check-in, only the thread itself says this.
+        void worked() {
+            workedAtNanos = System.nanoTime();
+            workedAtMs = clock.nowMs();
+        }
+
+        long workedAtMs() {
+            return workedAtMs;
         }
 
         /// The time no longer waits for it, until it checks in again.
@@ -116,8 +141,7 @@ final class TimeKeeper implements AutoCloseable {
         long waits = 0;
         long lastMs = Long.MIN_VALUE;
         while (!closed) {
-            self.checkIn();
-            clients.checkInWaiting();
+            checkInWaiting();
             lag.look(System.nanoTime(), clock.waitedNanos());
             long nowMs = clock.nowMs();
             waits = nowMs == lastMs && !clock.isPaused() ? waits + 1 : 0;

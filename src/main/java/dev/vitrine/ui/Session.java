@@ -174,8 +174,10 @@ final class Session implements AutoCloseable {
         return replaying;
     }
 
+    /// A replay skips idle time.
     void setReplaying(boolean now) {
         replaying = now;
+        player.setHurrying(now);
     }
 
     void awaitReady() {

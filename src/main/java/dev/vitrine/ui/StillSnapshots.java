@@ -31,14 +31,15 @@ final class StillSnapshots {
     /// the high watermark and consumers commit every half second.
     private static final long QUIET_MS = 1_000;
 
-    /// The longest wait, by the wall clock.
-    private static final Duration WAIT_MAX = Duration.ofSeconds(6);
+    /// The longest wait, in the cluster's time at its normal speed.
+    private static final long WAIT_MS_MAX = 6_000;
 
     private static final long POLL_MS = 50;
 
     /// After this time the stage has removed the signs that it shows only for a moment.
     private static final Duration SIGNS_OVER = Duration.ofMinutes(1);
 
+    private final Player player;
     private final SnapshotFeed feed;
     private final DilatableClock clock;
     private final Workload workload;
@@ -53,6 +54,7 @@ final class StillSnapshots {
 
     /// @param feed has all events of the player's cluster
     StillSnapshots(Player player, SnapshotFeed feed) {
+        this.player = player;
         this.clock = player.cluster().clock();
         this.workload = player.workload();
         this.activity =
@@ -89,11 +91,11 @@ final class StillSnapshots {
     ///
     /// @param varies from [#varies]; then the picture shows work in progress, without a wait
     Snapshot next(boolean varies) {
-        long endNanos = System.nanoTime() + WAIT_MAX.toNanos();
+        long endMs = clock.nowMs() + WAIT_MS_MAX / clock.slowdown();
         Snapshot now = feed.now();
         try {
-            while (!varies && !isAtRest(now) && endNanos - System.nanoTime() > 0) {
-                feed.awaitMore(POLL_MS);
+            while (!varies && !isAtRest(now) && clock.nowMs() < endMs) {
+                player.awaitMore(POLL_MS);
                 now = feed.now();
             }
         } catch (InterruptedException e) {

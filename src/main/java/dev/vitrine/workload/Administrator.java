@@ -297,6 +297,11 @@ public final class Administrator implements AutoCloseable {
         };
     }
 
+    /// See [ClusterTime#skipped].
+    void timeSkipped() {
+        time.skipped();
+    }
+
     private synchronized Admin admin() {
         if (closed) {
             throw new WorkloadException("the cluster is closed");

@@ -19,18 +19,17 @@ final class ClientMetadataReporter {
     /// Minimum time between two checks.
     static final long LOOK_MS = 100;
 
-    private static final long NANOS_PER_MS = 1_000_000;
-
     private final String client;
     private final Clock clock;
     private final Consumer<Event> events;
-    private long lookedAtNanos = System.nanoTime() - LOOK_MS * NANOS_PER_MS;
+    private final ReportPause pause;
     private State reported = new State(Map.of(), Map.of(), "", -1);
 
     ClientMetadataReporter(String client, Clock clock, Consumer<Event> events) {
         this.client = client;
         this.clock = clock;
         this.events = events;
+        this.pause = new ReportPause(clock, LOOK_MS);
     }
 
     private record State(
@@ -40,12 +39,12 @@ final class ClientMetadataReporter {
             int generation) {}
 
     boolean isDue() {
-        return System.nanoTime() - lookedAtNanos >= LOOK_MS * NANOS_PER_MS;
+        return pause.isOver();
     }
 
     /// Marks the check as done.
     void markChecked() {
-        lookedAtNanos = System.nanoTime();
+        pause.begin();
     }
 
     void emit(

@@ -21,13 +21,16 @@ import org.apache.kafka.clients.consumer.internals.AsyncKafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.ClassicKafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.ConsumerMetadata;
 import org.apache.kafka.clients.consumer.internals.ConsumerUtils;
+import org.apache.kafka.clients.consumer.internals.FetchBuffer;
 import org.apache.kafka.clients.consumer.internals.OffsetFetcher;
 import org.apache.kafka.clients.consumer.internals.SubscriptionState;
+import org.apache.kafka.clients.consumer.internals.events.ApplicationEventHandler;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.internals.ProducerInterceptors;
 import org.apache.kafka.clients.producer.internals.ProducerMetadata;
+import org.apache.kafka.clients.producer.internals.Sender;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.internals.ClusterResourceListeners;
 import org.apache.kafka.common.metrics.Metrics;
@@ -73,7 +76,7 @@ final class ClockedClients {
 
     private ClockedClients() {}
 
-    static Producer<String, byte[]> producer(ProducerConfig config, Time time) {
+    static Producer<String, byte[]> producer(ProducerConfig config, ClusterTime time) {
         Constructor<?> constructor =
                 constructor(
                         KafkaProducer.class,
@@ -98,10 +101,11 @@ final class ClockedClients {
                                         null,
                                         new ApiVersions(),
                                         time));
+        time.onSkip(((Sender) field(KafkaProducer.class, "sender", made))::wakeup);
         return made;
     }
 
-    static Consumer<byte[], byte[]> consumer(ConsumerConfig config, Time time) {
+    static Consumer<byte[], byte[]> consumer(ConsumerConfig config, ClusterTime time) {
         GroupProtocol protocol =
                 GroupProtocol.of(config.getString(ConsumerConfig.GROUP_PROTOCOL_CONFIG));
         return switch (protocol) {
@@ -112,7 +116,7 @@ final class ClockedClients {
 
     // ---- a member by the consumer protocol -----------------------------------------------------
 
-    private static Consumer<byte[], byte[]> async(ConsumerConfig config, Time time) {
+    private static Consumer<byte[], byte[]> async(ConsumerConfig config, ClusterTime time) {
         Constructor<?> constructor = factoriesConstructor();
         Class<?>[] types = constructor.getParameterTypes();
         @SuppressWarnings("unchecked")
@@ -130,6 +134,15 @@ final class ClockedClients {
                                         factory(types[7]),
                                         new LinkedBlockingQueue<>(),
                                         Optional.empty()));
+        ApplicationEventHandler background =
+                (ApplicationEventHandler)
+                        field(AsyncKafkaConsumer.class, "applicationEventHandler", made);
+        Object fetched = field(AsyncKafkaConsumer.class, "fetchBuffer", made);
+        Method wakePoll = method(FetchBuffer.class, "wakeup");
+        time.onSkip(() -> {
+            background.wakeupNetworkThread();
+            call(() -> wakePoll.invoke(fetched));
+        });
         return made;
     }
 
@@ -157,7 +170,7 @@ final class ClockedClients {
 
     // ---- a member by the classic protocol ------------------------------------------------------
 
-    private static Consumer<byte[], byte[]> classic(ConsumerConfig config, Time time) {
+    private static Consumer<byte[], byte[]> classic(ConsumerConfig config, ClusterTime time) {
         Constructor<?> constructor =
                 constructor(
                         ClassicKafkaConsumer.class,
@@ -212,6 +225,7 @@ final class ClockedClients {
                                         assignors));
         Object fetcher = field(ClassicKafkaConsumer.class, "offsetFetcher", made);
         versions.shareWith((ApiVersions) field(OffsetFetcher.class, "apiVersions", fetcher));
+        time.onSkip(network::wakeup);
         return made;
     }
 
@@ -292,7 +306,7 @@ final class ClockedClients {
 
     // ---- an administrator ----------------------------------------------------------------------
 
-    static Admin admin(Map<String, Object> settings, Time time) {
+    static Admin admin(Map<String, Object> settings, ClusterTime time) {
         AdminClientConfig config = new AdminClientConfig(settings);
         LogContext log = new LogContext();
         AdminMetadataManager metadata =
@@ -325,19 +339,16 @@ final class ClockedClients {
                         new DefaultHostResolver(),
                         null,
                         null);
-        try {
-            Method create =
-                    open(
-                            KafkaAdminClient.class.getDeclaredMethod(
-                                    "createInternal",
-                                    AdminClientConfig.class,
-                                    AdminMetadataManager.class,
-                                    KafkaClient.class,
-                                    Time.class));
-            return (Admin) call(() -> create.invoke(null, config, metadata, network, time));
-        } catch (NoSuchMethodException e) {
-            throw changed(KafkaAdminClient.class);
-        }
+        time.onSkip(network::wakeup);
+        Method create =
+                method(
+                        KafkaAdminClient.class,
+                        "createInternal",
+                        AdminClientConfig.class,
+                        AdminMetadataManager.class,
+                        KafkaClient.class,
+                        Time.class);
+        return (Admin) call(() -> create.invoke(null, config, metadata, network, time));
     }
 
     // ---- reflection ----------------------------------------------------------------------------
@@ -361,6 +372,14 @@ final class ClockedClients {
     private static Constructor<?> constructor(Class<?> of, Class<?>... types) {
         try {
             return open(of.getDeclaredConstructor(types));
+        } catch (NoSuchMethodException e) {
+            throw changed(of);
+        }
+    }
+
+    private static Method method(Class<?> of, String name, Class<?>... types) {
+        try {
+            return open(of.getDeclaredMethod(name, types));
         } catch (NoSuchMethodException e) {
             throw changed(of);
         }

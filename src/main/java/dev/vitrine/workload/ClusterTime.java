@@ -29,6 +29,7 @@ final class ClusterTime implements Time {
 
     private final Clock clock;
     private volatile @Nullable Left left;
+    private volatile Runnable wakeClient = () -> {};
 
     /// The cluster's time at which real time took over.
     private record Left(long atMs, long atNanos) {}
@@ -44,6 +45,16 @@ final class ClusterTime implements Time {
         // Kafka's handler would report a bug to Kafka's log, which is off.
         thread.setUncaughtExceptionHandler(null);
         return thread;
+    }
+
+    /// @param wakeClient ends the waits of the client that uses this time, and has no other effect
+    void onSkip(Runnable wakeClient) {
+        this.wakeClient = wakeClient;
+    }
+
+    /// Time was skipped. The client waits in real time, so it must compute its waits again.
+    void skipped() {
+        wakeClient.run();
     }
 
     /// From now on, time passes as on the system's clock.

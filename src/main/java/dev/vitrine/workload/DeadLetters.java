@@ -71,6 +71,11 @@ final class DeadLetters implements AutoCloseable {
         report(written, written);
     }
 
+    /// See [ClusterTime#skipped].
+    void timeSkipped() {
+        time.skipped();
+    }
+
     private void report(long sent, long acknowledged) {
         events.accept(
                 new Event.ProducerProgressed(

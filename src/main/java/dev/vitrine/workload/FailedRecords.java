@@ -51,6 +51,13 @@ final class FailedRecords implements AutoCloseable {
         }
     }
 
+    /// See [ClusterTime#skipped].
+    void timeSkipped() {
+        if (deadLetters != null) {
+            deadLetters.timeSkipped();
+        }
+    }
+
     /// Ends at once, also while a record is written.
     @Override
     public void close() {

@@ -46,9 +46,6 @@ public final class LessonConsumer {
 
     private static final Duration CLOSE = Duration.ofSeconds(1);
 
-    /// Minimum time between two progress events.
-    private static final long PROGRESS_NANOS = 20_000_000;
-
     private static final Duration AT_ONCE = Duration.ofMillis(1);
 
     /// How long a poll waits for records, in the cluster's time. It must not be woken up without
@@ -76,10 +73,10 @@ public final class LessonConsumer {
     /// Null for a consumer that writes nothing.
     private final @Nullable PipelineOutput output;
 
-    private final Progress progress = new Progress();
+    private final Progress progress;
     private volatile boolean ended;
 
-    /// Guards the waits of [#waitUntil]; notified when the consumer must stop.
+    /// Guards the waits of [#waitUntil]; notified when the consumer must stop, or time is skipped.
     private final Object work = new Object();
 
     private volatile boolean stopping;
@@ -111,6 +108,7 @@ public final class LessonConsumer {
         this.events = events;
         this.metadata = new ClientMetadataReporter(plan.name(), clock, events);
         this.time = new ClusterTime(clock);
+        this.progress = new Progress();
         ConsumerConfig config = ClientSettings.ofConsumer(plan, bootstrap);
         // The client connects at once. Without this event first, it would count as a client outside
         // Vitrine.
@@ -200,17 +198,17 @@ public final class LessonConsumer {
     /// Reports the consumer's progress when it has changed, but not too often.
     private final class Progress {
         private Report reported = new Report(new Ledger.Consumed(0, 0, 0, 0, 0, 0), Map.of());
-        private long reportedAtNanos = System.nanoTime() - PROGRESS_NANOS;
+        private final ReportPause pause = new ReportPause(clock, ReportPause.PROGRESS_MS);
 
         void reportIfDue() {
-            if (System.nanoTime() - reportedAtNanos < PROGRESS_NANOS) {
+            if (!pause.isOver()) {
                 return;
             }
             Report now = new Report(ledger.consumed(plan.name()), assignment());
             if (!now.equals(reported)) {
                 emit(now);
                 reported = now;
-                reportedAtNanos = System.nanoTime();
+                pause.begin();
             }
         }
     }
@@ -366,6 +364,18 @@ public final class LessonConsumer {
             Thread.currentThread().interrupt();
             stopping = true;
             return false;
+        }
+    }
+
+    /// See [ClusterTime#skipped].
+    void timeSkipped() {
+        time.skipped();
+        failed.timeSkipped();
+        if (output != null) {
+            output.timeSkipped();
+        }
+        synchronized (work) {
+            work.notifyAll();
         }
     }
 

@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// A producer of the lesson: Kafka's own client on its own thread, with the cluster's time. It
@@ -42,9 +41,6 @@ public final class LessonProducer {
     /// Bytes of pending records: half of the buffer of Kafka's producer. Waiting for space in that
     /// buffer would use real time.
     private static final int PENDING_BYTES_MAX = 16 * 1024 * 1024;
-
-    /// Minimum time between two progress events.
-    private static final long PROGRESS_NANOS = 20_000_000;
 
     /// How often the rate is checked.
     private static final long LOOK_MS = 20;
@@ -255,6 +251,12 @@ public final class LessonProducer {
         }
     }
 
+    /// See [ClusterTime#skipped].
+    void timeSkipped() {
+        time.skipped();
+        wake();
+    }
+
     private void wake() {
         synchronized (lock) {
             lock.notifyAll();
@@ -295,12 +297,12 @@ public final class LessonProducer {
 
     private void run() {
         Ledger.Produced reported = ledger.produced(plan.name());
-        long reportedAtNanos = System.nanoTime() - PROGRESS_NANOS;
+        ReportPause pause = new ReportPause(clock, ReportPause.PROGRESS_MS);
         Reason why = Reason.NONE;
         transactions.start();
         try {
             while (true) {
-                long due = awaitDue(reported, reportedAtNanos);
+                long due = awaitDue(reported, pause);
                 if (due < 0) {
                     break;
                 }
@@ -308,10 +310,10 @@ public final class LessonProducer {
                 reportMetadata();
                 Ledger.Produced now = ledger.produced(plan.name());
                 if (!now.equals(reported)
-                        && System.nanoTime() - reportedAtNanos >= PROGRESS_NANOS) {
+                        && pause.isOver()) {
                     emit(now);
                     reported = now;
-                    reportedAtNanos = System.nanoTime();
+                    pause.begin();
                 }
             }
         } catch (InterruptedException | KafkaException | IllegalStateException e) {
@@ -333,7 +335,7 @@ public final class LessonProducer {
     /// Waits for something to send or to report.
     ///
     /// @return how many records to send now; -1 when it must stop
-    private long awaitDue(Ledger.Produced reported, long reportedAtNanos)
+    private long awaitDue(Ledger.Produced reported, ReportPause pause)
             throws InterruptedException {
         synchronized (lock) {
             while (true) {
@@ -356,11 +358,10 @@ public final class LessonProducer {
                                 ? LOOK_MS
                                 : knowsTopic ? ClientMetadataReporter.LOOK_MS : 0;
                 if (!now.equals(reported)) {
-                    long left = PROGRESS_NANOS - (System.nanoTime() - reportedAtNanos);
-                    if (left <= 0) {
+                    waitMs = pause.leftMs();
+                    if (waitMs == 0) {
                         return 0;
                     }
-                    waitMs = TimeUnit.NANOSECONDS.toMillis(left) + 1;
                 }
                 lock.wait(waitMs);
             }

@@ -22,12 +22,9 @@ import java.util.function.Consumer;
 /// `transactional.id`, the results of a poll and the offsets after it are committed together, or
 /// none of them.
 ///
-/// All methods except [#crash] are called on the consumer's thread.
+/// All methods except [#crash] and [#timeSkipped] are called on the consumer's thread.
 final class PipelineOutput {
     private static final Duration CLOSE = Duration.ofSeconds(1);
-
-    /// Minimum time between two progress events.
-    private static final long PROGRESS_NANOS = 20_000_000;
 
     private final ProducerPlan plan;
     private final String run;
@@ -46,7 +43,7 @@ final class PipelineOutput {
     private long first;
 
     private Ledger.Produced reported;
-    private long reportedAtNanos = System.nanoTime() - PROGRESS_NANOS;
+    private final ReportPause pause;
 
     PipelineOutput(
             ConsumerPlan consumer,
@@ -61,6 +58,7 @@ final class PipelineOutput {
         this.time = new ClusterTime(clock);
         this.clock = clock;
         this.events = events;
+        this.pause = new ReportPause(clock, ReportPause.PROGRESS_MS);
         this.reported = ledger.produced(plan.name());
         events.accept(LessonProducer.started(plan, clock.nowMs()));
         this.kafka = ClockedClients.producer(ClientSettings.ofProducer(plan, bootstrap), time);
@@ -141,8 +139,13 @@ final class PipelineOutput {
         }
     }
 
+    /// See [ClusterTime#skipped].
+    void timeSkipped() {
+        time.skipped();
+    }
+
     void reportIfDue() {
-        if (System.nanoTime() - reportedAtNanos >= PROGRESS_NANOS) {
+        if (pause.isOver()) {
             report();
         }
     }
@@ -151,7 +154,7 @@ final class PipelineOutput {
         Ledger.Produced now = ledger.produced(plan.name());
         if (!now.equals(reported)) {
             reported = now;
-            reportedAtNanos = System.nanoTime();
+            pause.begin();
             events.accept(LessonProducer.progressed(plan.name(), now, clock.nowMs()));
         }
     }

@@ -338,6 +338,13 @@ public final class Workload implements AutoCloseable {
         }
     }
 
+    /// Lets all clients read the clock again, after time was skipped.
+    public synchronized void wakeClients() {
+        producers.values().forEach(LessonProducer::timeSkipped);
+        consumers.values().forEach(LessonConsumer::timeSkipped);
+        administrator.timeSkipped();
+    }
+
     public Administrator administrator() {
         return administrator;
     }

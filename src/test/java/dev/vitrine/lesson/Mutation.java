@@ -113,6 +113,7 @@ record Mutation(
         try (Player player =
                 Player.open(changed, changed.timings(), new EventHub(), config -> config)) {
             Critic critic = new Critic(player);
+            player.setHurrying(true);
             try {
                 player.play(critic);
             } catch (InterruptedException e) {

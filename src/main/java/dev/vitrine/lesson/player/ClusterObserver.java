@@ -51,6 +51,8 @@ final class ClusterObserver implements AutoCloseable {
     private final SnapshotFeed feed;
     private final Cluster cluster;
     private final Workload workload;
+    private final HurriedWait hurried;
+    private volatile boolean isHurrying;
 
     /// The values of the names from `let`.
     private final Map<String, Value> named = new TreeMap<>();
@@ -62,6 +64,7 @@ final class ClusterObserver implements AutoCloseable {
         this.feed = feed;
         this.cluster = cluster;
         this.workload = workload;
+        this.hurried = new HurriedWait(feed, cluster, workload);
     }
 
     /// @param audience may have a user who can resume time
@@ -108,15 +111,24 @@ final class ClusterObserver implements AutoCloseable {
                                 + binding.value()
                                 + " is not known");
             }
-            feed.awaitMore(pauseMs(expression));
+            awaitMore(pauseMs(expression));
             value = facts().value(expression);
         }
         named.put(binding.name(), value);
     }
 
-    /// Waits for the next event, or until the time is over, by the wall clock.
+    /// Any thread may call.
+    void setHurrying(boolean isHurrying) {
+        this.isHurrying = isHurrying;
+    }
+
+    /// Waits for the next event, or at most this long by the wall clock.
     void awaitMore(long msMax) throws InterruptedException {
-        feed.awaitMore(msMax);
+        if (isHurrying) {
+            hurried.awaitMore(msMax);
+        } else {
+            feed.awaitMore(msMax);
+        }
     }
 
     // ---- waiting -------------------------------------------------------------------------------
@@ -130,7 +142,7 @@ final class ClusterObserver implements AutoCloseable {
             if (deadline.isOver()) {
                 return false;
             }
-            feed.awaitMore(POLL_MS);
+            awaitMore(POLL_MS);
         }
         return true;
     }
@@ -148,7 +160,7 @@ final class ClusterObserver implements AutoCloseable {
                 return evaluator;
             }
             preview.show(this::factsWithoutLogs);
-            feed.awaitMore(pauseMs(condition));
+            awaitMore(pauseMs(condition));
         }
     }
 
@@ -163,7 +175,7 @@ final class ClusterObserver implements AutoCloseable {
                     || deadline.isOver()) {
                 return evaluator;
             }
-            feed.awaitMore(AUDIT_PAUSE_MS);
+            awaitMore(AUDIT_PAUSE_MS);
         }
     }
 

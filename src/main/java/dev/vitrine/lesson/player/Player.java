@@ -178,6 +178,18 @@ public final class Player implements AutoCloseable {
         waitMsMax = ms;
     }
 
+    /// Lets the time skip ahead while the lesson waits and nodes and clients are idle. At first it
+    /// does not. It has no effect while the time is slowed down, or an outside client is connected.
+    public void setHurrying(boolean isHurrying) {
+        observer.setHurrying(isHurrying);
+    }
+
+    /// Waits for the next event, or at most this long by the wall clock. For the audience, on the
+    /// player's thread.
+    public void awaitMore(long msMax) throws InterruptedException {
+        observer.awaitMore(msMax);
+    }
+
     /// Plays the lesson from start to end on the caller's thread. Can be called only once.
     ///
     /// @throws InterruptedException when the thread is interrupted, which ends the lesson

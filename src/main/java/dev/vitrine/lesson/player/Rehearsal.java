@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/// Plays lessons without a user, each on its own cluster. Several at the same time take little
+/// Plays lessons without a user, each on its own cluster and with hurried time. Several at the same time take little
 /// longer than one, because lessons mostly wait.
 public final class Rehearsal implements AutoCloseable {
     /// The most lessons that can play at the same time.
@@ -34,6 +34,7 @@ public final class Rehearsal implements AutoCloseable {
             Lesson lesson, TimingPreset timings, Function<Player, Audience> audience) {
         return stages.submit(() -> {
             try (Player player = Player.open(lesson, timings, new EventHub(), config -> config)) {
+                player.setHurrying(true);
                 return player.play(audience.apply(player));
             }
         });

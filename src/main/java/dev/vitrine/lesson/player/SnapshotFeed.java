@@ -29,6 +29,7 @@ public final class SnapshotFeed implements AutoCloseable {
 
     private final List<Consumer<Snapshot>> listeners = new ArrayList<>();
     private final UncausedFailures uncaused = new UncausedFailures();
+    private long eventCount;
     private boolean closed;
 
     public SnapshotFeed(EventHub hub) {
@@ -65,6 +66,7 @@ public final class SnapshotFeed implements AutoCloseable {
                     }
                 });
         if (count > 0) {
+            eventCount += count;
             lock.notifyAll();
         }
     }
@@ -83,6 +85,14 @@ public final class SnapshotFeed implements AutoCloseable {
                 throw new LessonFailedException("too many events came at once, and some were lost");
             }
             return projector.snapshot();
+        }
+    }
+
+    /// The number of events before the call.
+    long eventCount() {
+        synchronized (lock) {
+            drain();
+            return eventCount;
         }
     }
 
