@@ -8,8 +8,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
 /// The time of one cluster. It can run slower than real time, or pause; it never goes back. It
-/// waits for threads that get no processor ([TimeKeeper]), and can skip idle time ([TimeSkipper]). The dates that it gives to clients are
-/// the machine's ([OutsideClock]).
+/// waits for threads that get no processor ([TimeKeeper]), and can skip idle time ([TimeSkipper]).
+/// The dates that it gives to clients are the machine's ([OutsideClock]).
 ///
 /// It may be read and set from any thread. A change takes effect at once: threads that wait for a
 /// deadline wake up and compute it again.
@@ -38,7 +38,9 @@ public final class DilatableClock implements Clock {
     /// The part of [#waitedNanos] that the dates do not reflect yet.
     private long undatedNanos;
 
-    /// The skipped time that the dates do not reflect yet.
+    private long allSkippedNanos;
+
+    /// The part of [#allSkippedNanos] that the dates do not reflect yet.
     private long undatedSkipNanos;
 
     private boolean waitsForNobody;
@@ -171,6 +173,7 @@ public final class DilatableClock implements Clock {
             outside.bend();
         }
         pace = new Pace(toNanos, now, 1, false, old.limitNanos);
+        allSkippedNanos += skippedNanos;
         undatedSkipNanos += skippedNanos;
         if (undatedSkipNanos >= UNDATED_SKIP_NANOS_MAX) {
             undatedSkipNanos = 0;
@@ -178,6 +181,11 @@ public final class DilatableClock implements Clock {
             emitDate();
         }
         return true;
+    }
+
+    /// How much idle time was skipped since the start.
+    public synchronized long skippedMs() {
+        return allSkippedNanos / NANOS_PER_MS;
     }
 
     /// How long the time has waited since its start, in real time.

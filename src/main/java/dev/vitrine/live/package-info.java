@@ -13,7 +13,8 @@
 ///    `Stepper` lets one thing happen while the time is paused.
 /// 4. [dev.vitrine.live.DilatableClock] is the cluster's time, `NodeClock` that of one node, and
 ///    `OutsideClock` that of other programs. `TimeKeeper` lets the time wait for nodes and for
-///    `ClientThreads` that get no processor.
+///    `ClientThreads` that get no processor. `TimeSkipper` skips the time in which all of them
+///    wait.
 /// 5. `DataFolder` is the cluster's folder on disk, `FileStorage` the disk of one node.
 ///    [dev.vitrine.live.RetriedFiles] moves and deletes files that other programs may have open.
 /// 6. [dev.vitrine.live.EventHub] passes events to each [dev.vitrine.live.Subscription]. `FrameTap`

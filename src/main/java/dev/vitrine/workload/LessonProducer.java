@@ -309,8 +309,7 @@ public final class LessonProducer {
                 send(due);
                 reportMetadata();
                 Ledger.Produced now = ledger.produced(plan.name());
-                if (!now.equals(reported)
-                        && pause.isOver()) {
+                if (!now.equals(reported) && pause.isOver()) {
                     emit(now);
                     reported = now;
                     pause.begin();
@@ -335,8 +334,7 @@ public final class LessonProducer {
     /// Waits for something to send or to report.
     ///
     /// @return how many records to send now; -1 when it must stop
-    private long awaitDue(Ledger.Produced reported, ReportPause pause)
-            throws InterruptedException {
+    private long awaitDue(Ledger.Produced reported, ReportPause pause) throws InterruptedException {
         synchronized (lock) {
             while (true) {
                 if (stopping) {

@@ -40,6 +40,43 @@ class DilatableClockTest {
     }
 
     @Test
+    void skipEndsAtTheLimitAndNeverGoesBack() {
+        clock.waitAt(5_080);
+        assertThat(clock.skipTo(5_030)).isTrue();
+        assertThat(clock.skipTo(5_020)).isFalse();
+        assertThat(clock.skipTo(Long.MIN_VALUE)).isFalse();
+        pass(10);
+        assertThat(clock.nowMs()).isEqualTo(5_040);
+        assertThat(clock.skipTo(6_000)).isTrue();
+        assertThat(clock.nowMs()).isEqualTo(5_080);
+        assertThat(clock.skippedMs()).isEqualTo(70);
+    }
+
+    @Test
+    void nothingIsSkippedWhileItIsPausedOrSlow() {
+        clock.pause();
+        assertThat(clock.skipTo(5_030)).isFalse();
+        clock.resume();
+        clock.setSlowdown(2);
+        assertThat(clock.skipTo(5_030)).isFalse();
+        assertThat(clock.nowMs()).isEqualTo(5_000);
+    }
+
+    @Test
+    void skippedTimeMakesDatesOlder() {
+        long[] realMs = {1_000};
+        DilatableClock dated = new DilatableClock(() -> realMs[0], () -> realMs[0] * 1_000_000);
+        realMs[0] = 3_000;
+        for (int i = 0; i < 3_000; i++) {
+            dated.skipTo(dated.nowMs() + 19);
+            realMs[0]++;
+        }
+        assertThat(dated.dateMs()).isEqualTo(6_000);
+        assertThat(dated.ageMs(2_000)).isEqualTo(61_000);
+        assertThat(dated.ageMs(4_500)).isBetween(29_800L, 30_200L);
+    }
+
+    @Test
     void timeWaitsAtItsLimitAndDoesNotCatchUp() {
         clock.waitAt(5_080);
         pass(20_000);

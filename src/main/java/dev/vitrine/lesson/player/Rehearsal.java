@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/// Plays lessons without a user, each on its own cluster and with hurried time. Several at the same time take little
-/// longer than one, because lessons mostly wait.
+/// Plays lessons without a user, each on its own cluster and with hurried time. Several at the same
+/// time take little longer than one, because lessons mostly wait.
 public final class Rehearsal implements AutoCloseable {
     /// The most lessons that can play at the same time.
     public static final int AT_ONCE_MAX = 16;
