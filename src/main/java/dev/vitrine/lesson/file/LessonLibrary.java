@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -69,6 +70,12 @@ public final class LessonLibrary {
 
     private final Path folder;
     private final String language;
+
+    /// By the ids of the course. Without it, each lesson would parse all lessons before it again.
+    private final Map<String, Introduced> introduced = new ConcurrentHashMap<>();
+
+    /// The terms that a lesson introduces while its file has this text.
+    private record Introduced(String text, List<Term> terms) {}
 
     /// @param language two letters; texts without a translation stay in English
     public LessonLibrary(Path folder, String language) {
@@ -253,13 +260,24 @@ public final class LessonLibrary {
         Set<Term> terms = new LinkedHashSet<>();
         for (String id : ids) {
             try {
-                terms.addAll(LessonReader.read(folder.resolve(id + ".json")).introduces());
+                terms.addAll(introducedBy(id));
             } catch (LessonFileException e) {
                 // The student sees the mistake when this lesson starts.
             }
         }
         terms.removeAll(ONLY_WHERE_INTRODUCED);
         return List.copyOf(terms);
+    }
+
+    private List<Term> introducedBy(String id) {
+        String name = id + ".json";
+        String text = LessonReader.textOf(folder.resolve(name));
+        Introduced known = introduced.get(id);
+        if (known == null || !known.text().equals(text)) {
+            known = new Introduced(text, LessonReader.read(name, text).introduces());
+            introduced.put(id, known);
+        }
+        return known.terms();
     }
 
     /// The texts of the lesson panel.

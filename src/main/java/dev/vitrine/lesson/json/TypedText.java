@@ -10,10 +10,10 @@ public final class TypedText {
     /// Persian need are not among them.
     private static final Pattern WITHOUT_MEANING = Pattern.compile("[\u00AD\u200B\u2060\uFEFF]");
 
-    /// A text in quotation marks, or what counts as space between the texts.
+    /// What stays, which is plain characters and texts in quotation marks, or what counts as space.
     private static final Pattern PART =
             Pattern.compile(
-                    "(?<text>\"(?:[^\"\\\\\r\n]++|\\\\.)*+\"?)"
+                    "(?<kept>[\\s!$-.0-~]++|\"(?:[^\"\\\\\r\n]++|\\\\.)*+\"?)"
                             + "|(?://|#)[^\r\n]*+|(?s:/\\*.*?(?:\\*/|\\z))|[\\p{Z}\\p{Cf}&&[^ ]]");
 
     private static final Pattern IN_LINE = Pattern.compile("[^\r\n]");
@@ -24,11 +24,17 @@ public final class TypedText {
 
     /// The text for a parser of JSON. Every line keeps its number.
     static String asJson(String typed) {
-        return PART.matcher(WITHOUT_MEANING.matcher(typed).replaceAll(""))
-                .replaceAll(part ->
-                        part.group("text") == null
-                                ? IN_LINE.matcher(part.group()).replaceAll(" ")
-                                : Matcher.quoteReplacement(part.group()));
+        String text = WITHOUT_MEANING.matcher(typed).replaceAll("");
+        StringBuilder json = new StringBuilder(text.length());
+        int copied = 0;
+        for (Matcher part = PART.matcher(text); part.find(); ) {
+            if (part.start("kept") < 0) {
+                json.append(text, copied, part.start());
+                json.append(IN_LINE.matcher(part.group()).replaceAll(" "));
+                copied = part.end();
+            }
+        }
+        return json.append(text, copied, text.length()).toString();
     }
 
     /// For conditions and faults, where every kind of space separates words. All positions stay.

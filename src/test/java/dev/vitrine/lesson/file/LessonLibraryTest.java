@@ -69,6 +69,27 @@ final class LessonLibraryTest {
     }
 
     @Test
+    void lessonKnowsTheTermsOfAnEarlierLessonAlsoAfterThatHasChanged(@TempDir Path folder)
+            throws IOException {
+        Files.writeString(
+                folder.resolve("course.json"),
+                """
+                { "parts": [ { "title": "All", "about": "Two.", "lessons": ["earlier", "no-key"] } ] }
+                """);
+        Path later = Files.copy(SCENARIOS.resolve("no-key.json"), folder.resolve("no-key.json"));
+        LessonLibrary library = new LessonLibrary(folder, LessonLibrary.ENGLISH);
+
+        for (String source : List.of("same-key.json", "four-cooks.json")) {
+            Path earlier = folder.resolve("earlier.json");
+            Files.writeString(earlier, Files.readString(SCENARIOS.resolve(source)));
+
+            assertThat(library.open(later).knows())
+                    .isNotEmpty()
+                    .isEqualTo(library.read(earlier).introduces());
+        }
+    }
+
+    @Test
     void lessonsAreListedEvenIfTheCourseHasAMistake(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("course.json"), "{ \"parts\": [ }");
         Files.copy(SCENARIOS.resolve("no-key.json"), folder.resolve("no-key.json"));
