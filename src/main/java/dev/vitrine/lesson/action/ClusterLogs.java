@@ -6,6 +6,7 @@ import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.Payload;
+import dev.vitrine.live.TimeLimit;
 import dev.vitrine.workload.Auditor;
 import dev.vitrine.workload.RecordId;
 import dev.vitrine.workload.Workload;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Reads the logs of the nodes for an [Auditor], which looks for lost and truncated records.
@@ -33,8 +33,9 @@ public final class ClusterLogs implements Auditor.Logs {
 
     private LoggedRecords ask(TopicPartition id, int node, long from, int recordsMax) {
         try {
-            return cluster.records(node, id.topic(), id.partition(), from, recordsMax)
-                    .get(ANSWER_MS_MAX, TimeUnit.MILLISECONDS);
+            return TimeLimit.get(
+                    cluster.records(node, id.topic(), id.partition(), from, recordsMax),
+                    ANSWER_MS_MAX);
         } catch (ExecutionException | TimeoutException e) {
             throw new ClusterException("node " + node + " does not answer", e);
         } catch (InterruptedException e) {

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
@@ -248,8 +247,8 @@ final class ClusterObserver implements AutoCloseable {
     private OptionalLong checksum(TopicPartition id, int node) {
         try {
             return OptionalLong.of(
-                    cluster.checksum(node, id.topic(), id.partition())
-                            .get(ANSWER_MS_MAX, TimeUnit.MILLISECONDS));
+                    TimeLimit.get(
+                            cluster.checksum(node, id.topic(), id.partition()), ANSWER_MS_MAX));
         } catch (ClusterException | ExecutionException | TimeoutException e) {
             return OptionalLong.empty();
         } catch (InterruptedException e) {
