@@ -26,6 +26,12 @@
     <format.verdict.phase>verify</format.verdict.phase>
     <format.only>src</format.only>
     <formatter.directory>${project.build.directory}/formatter</formatter.directory>
+    <!-- The short run of the tests. The profile all changes these. -->
+    <excludedGroups>slow</excludedGroups>
+    <!-- In a short run, the JVM's optimising compiler costs more time than it saves. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <tests.forks>2</tests.forks>
+    <tests.ran>Checked the source with Error Prone, NullAway and the formatter. Ran the short tests: unit tests, every lesson once, real clients, some journeys in the window, the golden pictures and some seeds. For the slow tests too, run: mvn -q verify -Pall</tests.ran>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
     <!-- What mvn -q compiles. Error Prone has not seen it, so it stays apart from target/classes. -->
     <window.directory>${project.build.directory}/window</window.directory>
@@ -95,6 +101,13 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <version>${junit.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- HeadlessScreen must run before the first test. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
@@ -276,8 +289,9 @@
             <phase>${format.verdict.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <target>
-                <loadfile property="unformatted" srcFile="${project.build.directory}/unformatted.txt" failonerror="false" quiet="true"/>
+              <target xmlns:if="ant:if">
+                <available property="complaint" file="${project.build.directory}/unformatted.txt"/>
+                <loadfile if:set="complaint" property="unformatted" srcFile="${project.build.directory}/unformatted.txt"/>
                 <fail if="unformatted" message="${unformatted}"/>
               </target>
             </configuration>
@@ -317,6 +331,11 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs>
+            <arg>-Werror</arg>
+            <arg>-J-XX:+UseParallelGC</arg>
+            <arg>-J-Xms1g</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:ReservedCodeCacheSize=256m</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -350,25 +369,16 @@
             </configuration>
           </execution>
           <execution>
+            <!-- Error Prone sees the tests in the profile all. -->
             <id>default-testCompile</id>
             <configuration>
+              <proc>none</proc>
+              <annotationProcessorPaths combine.self="override"/>
               <compilerArgs combine.self="override">
-                <arg>-proc:none</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <!-- Off: null checks, and rules for an API that others use or for code that runs for long. -->
-                <arg>-Xplugin:ErrorProne -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:ByteBufferBackingArray:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:ExposedPrivateType:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:NonApiType:OFF -Xep:ReferenceEquality:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                <arg>-Werror</arg>
+                <arg>-J-XX:+UseParallelGC</arg>
+                <arg>-J-Xms768m</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <!-- A test reads the texts in the sources. -->
                 <arg>--add-modules=jdk.compiler</arg>
                 <arg>--add-reads=dev.vitrine=jdk.compiler</arg>
@@ -384,10 +394,11 @@
         <configuration>
           <!-- JavaFX keeps pictures of borders and draws them again with faint edges. Whether it does
                depends on the tests before, so the golden pictures are drawn without them. -->
-          <argLine>-Xmx2g -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties -Dglass.platform=Headless -Dprism.order=sw -Dprism.disableRegionCaching=true</argLine>
+          <argLine>-Xmx2g -Xmn512m -XX:+UseParallelGC ${tests.compiler} -XX:ReservedCodeCacheSize=256m -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties -Dglass.platform=Headless -Dprism.order=sw -Dprism.disableRegionCaching=true</argLine>
           <useModulePath>false</useModulePath>
-          <!-- Many tests wait for a live cluster: two at a time keep two cores busy. -->
-          <forkCount>2</forkCount>
+          <forkCount>${tests.forks}</forkCount>
+          <!-- The same on every system, and no long test comes last. -->
+          <runOrder>alphabetical</runOrder>
         </configuration>
       </plugin>
       <plugin>
@@ -535,6 +546,9 @@
             <configuration>
               <executable>java</executable>
               <arguments>
+                <argument>-XX:+UseParallelGC</argument>
+                <argument>-Xms768m</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
@@ -546,6 +560,21 @@
                 <argument>${format.action}</argument>
                 <argument>${project.build.directory}/formatted</argument>
                 <argument>${format.only}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>totals</id>
+            <phase>verify</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <executable>java</executable>
+              <arguments>
+                <argument>src/build/TestTotals.java</argument>
+                <argument>${project.build.directory}/surefire-reports</argument>
+                <argument>${maven.build.timestamp}</argument>
+                <argument>${tests.ran}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -603,6 +632,72 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- mvn -q verify -Pall: also the tests with @Tag("slow"), and Error Prone on the tests. -->
+      <id>all</id>
+      <properties>
+        <excludedGroups/>
+        <tests.compiler>-XX:TieredStopAtLevel=4</tests.compiler>
+        <!-- Many slow tests wait for a live cluster: three at a time keep two cores busy. -->
+        <tests.forks>3</tests.forks>
+        <tests.ran>Checked the source and the tests with Error Prone and the formatter. Ran the slow tests too.</tests.ran>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>checked-tests</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/checked-tests</outputDirectory>
+                  <compilerArgs combine.self="override">
+                    <arg>-proc:none</arg>
+                    <arg>-Werror</arg>
+                    <arg>-J-XX:+UseParallelGC</arg>
+                    <arg>-J-Xms1g</arg>
+                    <arg>-J-XX:TieredStopAtLevel=1</arg>
+                    <arg>-J-XX:ReservedCodeCacheSize=256m</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <!-- Off: null checks, and rules for an API that others use or for code that runs for long. -->
+                    <arg>-Xplugin:ErrorProne -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:ByteBufferBackingArray:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:ExposedPrivateType:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:NonApiType:OFF -Xep:ReferenceEquality:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                    <arg>--add-modules=jdk.compiler</arg>
+                    <arg>--add-reads=dev.vitrine=jdk.compiler</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs also when it is slow. -->
+      <id>named-tests</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <tests.compiler>-XX:TieredStopAtLevel=4</tests.compiler>
+        <tests.ran>Ran the tests that -Dtest names.</tests.ran>
+      </properties>
+    </profile>
     <profile>
       <!-- Also makes an application with its own Java, and an installer for this system:
            mvn -q package -Pinstaller, see src/docs/DOWNLOADS.md -->
@@ -696,12 +791,6 @@
           <version>1.2.3</version>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
-          <version>${junit.version}</version>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
       <build>
         <defaultGoal>test-compile exec:exec@mutation</defaultGoal>
@@ -727,7 +816,8 @@
                     <argument>--mutableCodePaths=${project.build.outputDirectory}</argument>
                     <argument>--targetClasses=${mutation.classes}</argument>
                     <argument>--targetTests=${mutation.tests}</argument>
-                    <argument>--jvmArgs=-Xmx2g,--enable-native-access=ALL-UNNAMED,--sun-misc-unsafe-memory-access=allow</argument>
+                    <argument>--excludedGroups=slow</argument>
+                    <argument>--jvmArgs=-Xmx2g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,--enable-native-access=ALL-UNNAMED,--sun-misc-unsafe-memory-access=allow</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterConfig;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -95,6 +96,7 @@ class BadInputTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("slow")
     void withoutADisplayAnotherCommandIsNamed() throws Exception {
         String run = "src/test/resources/released/run.vitrine";
         ProcessBuilder builder =
@@ -162,6 +164,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("slow")
     void serveStopsCleanlyOnSigterm() throws Exception {
         Path data = folder.resolve("data");
         Path temporary = Files.createDirectory(folder.resolve("temporary"));
@@ -181,6 +184,7 @@ class BadInputTest {
 
     /// A folder that was opened by its name is not deleted.
     @Test
+    @Tag("slow")
     void nextStartDeletesOnlyTheFolderOfAKilledRun() throws Exception {
         Served.alone(folder).kill();
         Path named = folders(folder).getFirst();
@@ -215,6 +219,7 @@ class BadInputTest {
 
     /// A line that is cut off could have another meaning.
     @Test
+    @Tag("slow")
     void lineThatIsTooLongIsRejected() throws Exception {
         try (Served served = new Served(folder)) {
             served.awaitReady();
@@ -227,6 +232,7 @@ class BadInputTest {
 
     /// If the command waited for the broker, it would never read the line that resumes time.
     @Test
+    @Tag("slow")
     void serveAnswersAtOnceWhenABrokerIsStoppedWhileTimeIsPaused() throws Exception {
         try (Served served = new Served(folder)) {
             served.awaitReady();

@@ -6,6 +6,7 @@ import dev.vitrine.text.Texts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /// The command `handout`, with a small lesson.
+@Tag("slow")
 final class HandoutTest {
     private static final String LESSON =
             """

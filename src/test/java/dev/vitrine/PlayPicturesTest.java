@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.ui.draw.PictureDifference;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import javax.imageio.ImageIO;
 
 /// `play --shots` and `play --compare`. The template names no replicas and shows all labels, so its
 /// pictures show where the controller has placed the partition, and which node is the controller.
+@Tag("slow")
 final class PlayPicturesTest {
     private static final Path LESSON = Path.of("scenarios", "template.json");
     private static final int WIDTH = 1_280;

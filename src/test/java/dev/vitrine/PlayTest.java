@@ -2,6 +2,7 @@ package dev.vitrine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The command `play`, with the smallest lesson.
+@Tag("slow")
 final class PlayTest {
     private static final Path LESSON = Path.of("scenarios", "template.json");
 

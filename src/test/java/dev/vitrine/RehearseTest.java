@@ -2,6 +2,7 @@ package dev.vitrine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The command `rehearse`, with lessons of one broker and one step.
+@Tag("slow")
 final class RehearseTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

@@ -9,6 +9,7 @@ import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.workload.RecordFate;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
 
 /// The window can open a recording of `serve --record`, however the process ended.
 @Timeout(180)
+@Tag("slow")
 class ServeRecordTest {
     @TempDir Path folder;
 

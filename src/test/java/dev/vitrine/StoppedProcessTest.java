@@ -9,6 +9,7 @@ import dev.vitrine.lesson.player.Audience;
 import dev.vitrine.lesson.player.Player;
 import dev.vitrine.live.EventHub;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 /// A lesson holds although its whole process stands still, as at a breakpoint or in a long garbage
 /// collection.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it stops a process with a signal")
+@Tag("slow")
 final class StoppedProcessTest {
     private static final int STOPPED_SECONDS = 20;
 

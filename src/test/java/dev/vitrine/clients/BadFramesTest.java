@@ -28,6 +28,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 
 /// What comes in that no client of Kafka's would send costs its own connection at most.
+@Tag("slow")
 class BadFramesTest {
     private LiveCluster kafka;
     private KafkaProducer<String, String> producer;

@@ -14,12 +14,14 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
 
 /// Brokers come and go, and so do features, as Kafka's own admin client sees it.
+@Tag("slow")
 class BrokersTest {
     private static final String ELR = "eligible.leader.replicas.version";
 

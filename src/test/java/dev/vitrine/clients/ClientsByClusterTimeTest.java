@@ -23,6 +23,7 @@ import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
 /// stands still. An hour at Kafka's own timeouts is here some seconds at short ones; that these
 /// have passed by the wall's time shows on a client from outside, which gives up.
 @Timeout(180)
+@Tag("slow")
 class ClientsByClusterTimeTest {
     private static final String SHORT_MS = "5000";
     private static final int OUTSIDERS_PATIENCE_MS = 8_000;

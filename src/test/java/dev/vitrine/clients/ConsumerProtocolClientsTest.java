@@ -21,6 +21,7 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -35,6 +36,7 @@ import java.util.stream.Collectors;
 /// Groups of the consumer protocol (KIP-848), and such that migrate to it and back, with Kafka's
 /// own consumers and admin client. Every consumer says through its listener what it owns: nothing
 /// may be owned twice, ever.
+@Tag("slow")
 class ConsumerProtocolClientsTest {
     private static final int PARTITIONS = 6;
 

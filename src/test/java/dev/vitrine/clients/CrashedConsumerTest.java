@@ -13,6 +13,7 @@ import dev.vitrine.workload.Workload;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// What a consumer that is killed leaves behind: of five orders it has done two.
+@Tag("slow")
 class CrashedConsumerTest {
     private static final int ORDERS = 5;
     private static final int DONE = 2;

@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 
 /// Files that were changed while nobody looked: the node starts, says what it cut off, serves the
 /// rest, and gets from the others what they have.
+@Tag("slow")
 class DamagedDataTest {
     private static final String SEGMENT = "00000000000000000000.log";
 

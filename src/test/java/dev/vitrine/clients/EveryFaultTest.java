@@ -7,6 +7,7 @@ import dev.vitrine.fault.Fault;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +20,7 @@ import java.util.List;
 /// Every fault does to real clients what it says. How soon is measured by [FaultBench].
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
+@Tag("slow")
 class EveryFaultTest {
     private FaultEffects effects;
 

@@ -39,6 +39,7 @@ import org.apache.kafka.common.errors.GroupSubscribedToTopicException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Groups of the classic protocol with Kafka's own consumers and admin client.
+@Tag("slow")
 class GroupClientsTest {
     private static final int PARTITIONS = 6;
     private static final Comparator<TopicPartition> BY_NUMBER =

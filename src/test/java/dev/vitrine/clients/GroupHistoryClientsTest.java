@@ -19,6 +19,7 @@ import dev.vitrine.workload.Workload;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 
 /// The past of groups, and what clients believe, as real consumers and producers of the app and
 /// real coordinators tell it.
+@Tag("slow")
 class GroupHistoryClientsTest {
     private static final int PARTITIONS = 6;
     private static final String TOPIC = "orders";

@@ -18,6 +18,7 @@ import dev.vitrine.workload.Workload;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /// What the lesson's consumers commit and when, on a live broker.
+@Tag("slow")
 class LessonConsumerTest {
     private static final int OFFSET_COMMIT = 8;
 

@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.GroupState;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 
 /// Clients that are neither ours nor Java's, as processes: kcat, which is librdkafka, and one in
 /// JavaScript (`src/test/js`). Each is skipped, with a word, where it is not installed.
+@Tag("slow")
 class OutsideClientsTest {
     private static final int PARTITIONS = 4;
     private static final Path JS = Path.of("src", "test", "js");

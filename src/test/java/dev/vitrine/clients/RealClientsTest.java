@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,7 @@ class RealClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void survivorsTakeOverThePartitionsOfAMemberThatDies() throws Exception {
         try (LiveCluster kafka = LiveCluster.of(3);
                 KafkaProducer<String, String> producer = kafka.producer();
@@ -218,6 +220,7 @@ class RealClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void everythingIsThereAfterAllHaveBeenRestarted(@TempDir Path data) throws Exception {
         try (LiveCluster kafka = LiveCluster.of(3, data);
                 KafkaProducer<String, String> producer = kafka.producer("acks", "all")) {

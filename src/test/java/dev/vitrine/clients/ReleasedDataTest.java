@@ -11,6 +11,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ import java.util.zip.ZipInputStream;
 /// Opens the data of clusters that ran in the first released version (b2f4017): one of three
 /// brokers that was stopped, and one of a single broker that was killed. `orders` holds ten records
 /// in two partitions, `prices` is compacted, group `kitchen` has committed offsets.
+@Tag("slow")
 class ReleasedDataTest {
     private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
     private static final TopicPartition ORDERS_1 = new TopicPartition("orders", 1);

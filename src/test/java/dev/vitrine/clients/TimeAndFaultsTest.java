@@ -19,6 +19,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 /// What becomes of Kafka's own clients when the cluster's time stands still or is slow, and when
 /// its links and disks fail.
 @Timeout(180)
+@Tag("slow")
 class TimeAndFaultsTest {
     private static void apply(LiveCluster kafka, String words) throws Exception {
         kafka.cluster.apply(Fault.parse(words)).get(20, TimeUnit.SECONDS);

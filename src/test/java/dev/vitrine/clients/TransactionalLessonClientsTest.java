@@ -22,6 +22,7 @@ import dev.vitrine.workload.WorkloadException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 
 /// The transactional clients of lessons, on a live broker.
 @Timeout(120)
+@Tag("slow")
 class TransactionalLessonClientsTest {
     private LiveCluster kafka;
     private Workload workload;

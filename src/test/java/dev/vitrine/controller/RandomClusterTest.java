@@ -3,6 +3,7 @@ package dev.vitrine.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -14,6 +15,7 @@ import java.util.stream.LongStream;
 
 /// Random brokers start and stop, and random topics are created and deleted. Every replay of the
 /// log gives the same image, and the invariants of the image are true after every decision.
+@Tag("slow")
 class RandomClusterTest {
     private static final int STEPS = 400;
     private static final int BROKERS = 5;

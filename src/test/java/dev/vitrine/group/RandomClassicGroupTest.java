@@ -6,6 +6,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.group.GroupFixture.Member;
 
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
 
 /// Random consumers join, leave, crash and restart, while coordinators change and writes fail. The
 /// invariants must always be true. After the faults the group must recover.
+@Tag("slow")
 final class RandomClassicGroupTest {
     private static final int PARTITIONS = 6;
     private static final int STEPS = 300;

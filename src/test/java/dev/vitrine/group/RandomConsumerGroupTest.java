@@ -3,6 +3,7 @@ package dev.vitrine.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +18,7 @@ import java.util.stream.LongStream;
 /// lose answers and revoke late. Topics grow, coordinators change, their logs are compacted and
 /// writes fail. No partition may ever have two owners, and no epoch may go back. After the faults
 /// the group must recover.
+@Tag("slow")
 final class RandomConsumerGroupTest {
     private static final int SEEDS = 150;
     private static final int STEPS = 250;

@@ -12,6 +12,7 @@ import dev.vitrine.lesson.player.Rehearsal;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 
 /// Plays every shipped challenge with right and wrong solutions. A wrong one must fail with a
 /// sentence that says what was found. `-Dlessons=challenge-flood` selects challenges.
+@Tag("slow")
 final class ChallengesTest {
     private static final Path SOLUTIONS = Path.of("src/test/resources/challenges/solutions.json");
     private static final LessonLibrary SHIPPED =

@@ -32,7 +32,7 @@ record Mutations(Map<String, Mutations.OfLesson> lessons) {
     static final Path FILE = Path.of("src/test/resources/lessons/mutations.json");
 
     /// How many changed lessons play at the same time.
-    static final int AT_ONCE = 2;
+    static final int AT_ONCE = 4;
 
     private static final LessonLibrary SHIPPED =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.file.LessonReader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import java.io.IOException;
@@ -61,6 +62,7 @@ final class MutationsTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> exactlyTheFactsAboutAChangeFail() throws IOException {
         Mutations mutations = Mutations.read();
         List<DynamicTest> tests = new ArrayList<>();

@@ -11,12 +11,14 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.TimeCommand;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// What becomes of single frames at the gate: node 2 asks node 1, and a client asks node 2.
+@Tag("slow")
 class HeldFramesTest extends TwoTalkers {
     private static final int FETCH = 1;
 

@@ -8,6 +8,7 @@ import dev.vitrine.broker.NodeState;
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.Event;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// A node that waits for something takes neither time of the processor nor memory.
+@Tag("slow")
 class IdleNodeTest extends WithToys {
     /// What the node's thread took of the processor so far.
     private static long workedMs() {

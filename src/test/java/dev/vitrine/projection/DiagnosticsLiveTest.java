@@ -26,6 +26,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,6 +42,7 @@ import java.util.function.Predicate;
 
 /// The folds over a real cluster: they read the sentences that the engine really says.
 @Timeout(120)
+@Tag("slow")
 final class DiagnosticsLiveTest {
     private static final int EVENTS_MAX = 200_000;
 

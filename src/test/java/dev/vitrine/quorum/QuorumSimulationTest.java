@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.vitrine.env.Storage;
 import dev.vitrine.event.Event;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
 
 /// Safety under faults, liveness after them, over many seeds; and that planted faults of the disk
 /// are caught, so that the invariants are known to bite.
+@Tag("slow")
 final class QuorumSimulationTest {
     private static final int SEEDS = Integer.getInteger("quorum.seeds", 60);
     private static final long CHAOS_MS = 8_000;

@@ -14,6 +14,7 @@ import dev.vitrine.workload.LedgerEntry;
 import dev.vitrine.workload.LedgerPage;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ class RecordingTest {
     }
 
     @Test
+    @Tag("slow")
     void everyTenthMomentIsAsItWasThenAlsoInAFile(@TempDir Path folder) throws Exception {
         Storm storm = new Storm(10_000, recording);
         Projector live = new Projector();

@@ -7,6 +7,7 @@ import dev.vitrine.SealedRecords;
 import dev.vitrine.fault.Fault;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -46,6 +47,7 @@ final class SimulationTest {
     private static final Map<PlantedBug, Long> FOUND = new ConcurrentHashMap<>();
 
     @Test
+    @Tag("slow")
     void clustersUnderFaultsKeepTheirPromises() throws Exception {
         CoverageCounts.Totals totals = CoverageCounts.Totals.NONE;
         Set<String> faults = new TreeSet<>();
@@ -77,6 +79,13 @@ final class SimulationTest {
         assertThat(totals.sessionsFenced()).as("fenced").isGreaterThan(300);
     }
 
+    /// A sample for the short test run.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void clusterUnderFaultsKeepsItsPromises(long seed) {
+        assertThat(Simulation.run(seed).totals().acknowledged()).isPositive();
+    }
+
     @Test
     void theSameSeedMakesTheSameRun() {
         assertThat(Simulation.run(7)).isEqualTo(Simulation.run(7));
@@ -98,6 +107,7 @@ final class SimulationTest {
     @ParameterizedTest
     @ValueSource(
             longs = {228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343, 9504240})
+    @Tag("slow")
     void aSeedThatFailedOncePasses(long seed) {
         assertThat(Simulation.run(seed).totals().acknowledged()).isPositive();
     }
@@ -105,6 +115,7 @@ final class SimulationTest {
     /// There an enum has another hash, and `Set.of` another order. The seed is one in which nearly
     /// everything happens.
     @Test
+    @Tag("slow")
     void theSameSeedMakesTheSameRunInAnotherJvm() throws Exception {
         Process there =
                 new ProcessBuilder(
@@ -132,6 +143,7 @@ final class SimulationTest {
     /// the seeds that no longer catch their bug.
     @ParameterizedTest
     @CsvFileSource(files = PLANTED_BUGS, delimiter = '|')
+    @Tag("slow")
     void aPlantedBugIsCaughtByItsInvariant(PlantedBug bug, String seeds, String invariant) {
         String[] ends = seeds.split("\\.\\.");
         if (LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[1]))

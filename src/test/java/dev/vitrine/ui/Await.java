@@ -10,8 +10,6 @@ import java.util.function.BooleanSupplier;
 
 /// Waits for what the window comes to show: looks once a frame, on the JavaFX thread.
 public final class Await {
-    private static final long PATIENCE_S = 90;
-
     private Await() {}
 
     /// @param what for the message when it does not come
@@ -35,9 +33,9 @@ public final class Await {
             return true;
         });
         try {
-            seen.get(PATIENCE_S, TimeUnit.SECONDS);
+            seen.get(Fx.PATIENCE_S, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            throw new AssertionError("not seen within " + PATIENCE_S + " s: " + what, e);
+            throw new AssertionError("not seen within " + Fx.PATIENCE_S + " s: " + what, e);
         } catch (ExecutionException | InterruptedException e) {
             throw new AssertionError("while waiting for: " + what, e);
         } finally {

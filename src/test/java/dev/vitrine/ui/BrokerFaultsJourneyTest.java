@@ -15,6 +15,7 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Objects;
 
 /// Every fault of a broker by hand: with a key, on its card or in the inspector. Each is in effect
 /// in the engine and seen on the stage.
+@Tag("slow")
 final class BrokerFaultsJourneyTest {
     private static OpenWindow open;
 

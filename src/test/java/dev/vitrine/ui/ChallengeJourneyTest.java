@@ -13,6 +13,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import java.util.Objects;
 
 /// A student takes a challenge: tries what is not allowed, fails, takes a hint, changes a setting,
 /// passes, and saves the run.
+@Tag("slow")
 final class ChallengeJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

@@ -11,11 +11,13 @@ import dev.vitrine.ui.model.Forms;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /// A person asks why a partition is led by another broker, and whether all that must hold holds.
+@Tag("slow")
 final class DiagnosticsJourneyTest {
     @Test
     void leaderChangeIsExplainedAndBreaksNothing() {

@@ -13,6 +13,7 @@ import javafx.scene.control.Slider;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import java.util.Objects;
 import javax.imageio.ImageIO;
 
 /// A person chooses a span with the slider and keeps it as a GIF and as pictures.
+@Tag("slow")
 final class FilmJourneyTest {
     private static OpenWindow open;
 

@@ -10,6 +10,7 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -49,6 +50,7 @@ final class FirstLessonsJourneyTest {
 
     @ParameterizedTest(name = "with the mouse: {0}")
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void studentDoesEverythingTwice(boolean acts) {
         try (OpenWindow open = openFirstLesson()) {
             Phase phase = new LessonStudent(open, acts).twice().playToItsEnd();
@@ -58,6 +60,7 @@ final class FirstLessonsJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void studentDoesEverythingEarly() {
         try (OpenWindow open = openFirstLesson()) {
             Await.until("the lesson", () -> open.window().session() != null);
@@ -71,6 +74,7 @@ final class FirstLessonsJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void sentenceIsShownAgainAfterARepair() {
         try (OpenWindow open = openFirstLesson()) {
             LessonModel lesson = open.window().lesson();
@@ -146,6 +150,7 @@ final class FirstLessonsJourneyTest {
 
     @ParameterizedTest(name = "{0}, with the student''s actions on the stage: {1}")
     @MethodSource("lessons")
+    @Tag("slow")
     void lessonIsPlayedToItsEnd(String id, boolean acts) {
         Path file = LESSONS.find(id).orElseThrow();
         try (OpenWindow open = OpenWindow.withLesson(id, LESSONS)) {

@@ -16,6 +16,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Objects;
 
 /// A person kills a broker, looks back to when it lived, goes on from there and kills another; the
 /// first story stays to be looked at.
+@Tag("slow")
 final class ForkJourneyTest {
     private OpenWindow open;
 

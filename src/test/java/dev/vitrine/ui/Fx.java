@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 
 /// The JavaFX thread, for tests.
 public final class Fx {
-    private static final long PATIENCE_S = 60;
+    /// It only ends a test that hangs. A busy machine must not reach it.
+    static final long PATIENCE_S = 300;
+
     private static boolean started;
 
     private Fx() {}
@@ -43,7 +45,6 @@ public final class Fx {
             // Another test class of this JVM was first.
         }
         Platform.setImplicitExit(false);
-        Platform.runLater(HeadlessScreen::addRowsBelow);
         started = true;
     }
 }

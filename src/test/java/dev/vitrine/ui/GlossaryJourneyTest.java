@@ -14,6 +14,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /// A student looks up terms: in the text of a lesson, in the list of lessons, and while exploring.
+@Tag("slow")
 final class GlossaryJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

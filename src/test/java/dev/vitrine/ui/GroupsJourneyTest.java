@@ -13,11 +13,13 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /// A person watches a group rebalance, and a producer that does not know yet who leads.
+@Tag("slow")
 final class GroupsJourneyTest {
     private static final int PARTITIONS = 6;
 

@@ -1,38 +1,64 @@
 package dev.vitrine.ui;
 
-import java.lang.reflect.Field;
-import java.nio.ByteBuffer;
+import org.junit.platform.launcher.LauncherSession;
+import org.junit.platform.launcher.LauncherSessionListener;
 
-/// Works around a bug in the headless platform of JavaFX 26.
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.invoke.MethodHandles;
+import java.util.Set;
+
+/// Stops the headless platform of JavaFX 26 from copying windows to its screen, which no test
+/// reads. The windows are still painted. The copy has two faults:
 ///
-/// Its screen has 1000 by 1000 pixels, and it does not clip a window to them. A frame that reaches
-/// below the screen throws an `IndexOutOfBoundsException`, and TestFX fails the next test that uses
-/// a robot. That happens by chance: for example, a last frame of the full screen may be copied
-/// after the window is back in its old place.
-final class HeadlessScreen {
-    private static final String HEADLESS = "com.sun.glass.ui.headless.HeadlessApplication";
-    private static final int ROW_BYTES = 1_000 * Integer.BYTES;
+/// - It makes two objects for each pixel, and takes more than half of a journey's processor time.
+/// - It does not clip a window to the screen of 1000 by 1000 pixels, and then throws.
+///
+/// JUnit finds this class as a service, and calls it before JavaFX has loaded its window class.
+public final class HeadlessScreen implements LauncherSessionListener {
+    private static final String PACKAGE = "com.sun.glass.ui.headless.";
+    private static final Set<String> COPYING = Set.of("blit", "clearRect");
 
-    /// More than the lowest edge of any window in a test.
-    private static final int ROWS = 4_000;
+    private static boolean isDone;
 
-    private HeadlessScreen() {}
+    @Override
+    public void launcherSessionOpened(LauncherSession session) {
+        removeCopying();
+    }
 
-    /// Adds memory below the screen, for all windows that open later. The screen keeps its size.
-    /// Call it on the JavaFX thread.
-    static void addRowsBelow() {
-        try {
-            Object platform =
-                    Class.forName("com.sun.glass.ui.Application")
-                            .getMethod("GetApplication")
-                            .invoke(null);
-            if (platform.getClass().getName().equals(HEADLESS)) {
-                Field pixels = platform.getClass().getDeclaredField("frameBuffer");
-                pixels.setAccessible(true);
-                pixels.set(platform, ByteBuffer.allocate(ROWS * ROW_BYTES));
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("JavaFX has changed. Does it clip windows now?", e);
+    private static synchronized void removeCopying() {
+        if (isDone) {
+            return;
         }
+        isDone = true;
+        try {
+            Class<?> view =
+                    Class.forName(
+                            PACKAGE + "HeadlessView", false, HeadlessScreen.class.getClassLoader());
+            try (InputStream window = view.getResourceAsStream("HeadlessWindow.class")) {
+                MethodHandles.privateLookupIn(view, MethodHandles.lookup())
+                        .defineClass(withoutCopying(window.readAllBytes()));
+            }
+        } catch (ReflectiveOperationException | IOException e) {
+            throw new LinkageError("JavaFX has changed. Does it copy windows quickly now?", e);
+        }
+    }
+
+    private static byte[] withoutCopying(byte[] window) {
+        ClassFile files = ClassFile.of();
+        CodeTransform nothing = (_, _) -> {};
+        CodeTransform onlyReturn = nothing.andThen(CodeTransform.endHandler(CodeBuilder::return_));
+        return files.transformClass(
+                files.parse(window),
+                ClassTransform.transformingMethodBodies(HeadlessScreen::copies, onlyReturn));
+    }
+
+    private static boolean copies(MethodModel method) {
+        return COPYING.contains(method.methodName().stringValue());
     }
 }

@@ -10,10 +10,12 @@ import javafx.stage.Stage;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 /// The screen on which the tests open their windows.
 final class HeadlessScreenTest {
     @Test
-    void windowMayReachBelowTheScreen() {
+    void windowMayReachBelowTheScreenAndIsNotCopiedToIt() {
         Stage stage =
                 Fx.on(() -> {
                     Stage low = new Stage();
@@ -25,8 +27,9 @@ final class HeadlessScreenTest {
                 });
         try {
             Robot robot = Fx.on(Robot::new);
-            Await.until("its last row", () -> robot.getPixelColor(99, 1_899).equals(Color.RED));
-            assertThat(Fx.on(() -> robot.getPixelColor(99, 1_900))).isNotEqualTo(Color.RED);
+            AtomicInteger frames = new AtomicInteger();
+            Await.until("ten frames", () -> frames.incrementAndGet() >= 10);
+            assertThat(Fx.on(() -> robot.getPixelColor(50, 950))).isNotEqualTo(Color.RED);
         } finally {
             Fx.on(() -> {
                 stage.close();

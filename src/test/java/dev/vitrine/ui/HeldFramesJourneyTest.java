@@ -13,11 +13,13 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.function.Predicate;
 
 /// One request in the hand: held, read, delivered, its answer too; another one swallowed.
+@Tag("slow")
 final class HeldFramesJourneyTest {
     private static final int PRODUCE = 0;
     private static final int CLICKS_MAX = 10;

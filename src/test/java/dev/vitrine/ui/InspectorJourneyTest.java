@@ -16,6 +16,7 @@ import javafx.scene.layout.FlowPane;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The inspector changes what it shows: settings of topics, and what clients are like.
+@Tag("slow")
 class InspectorJourneyTest {
     private static final Duration HEARD_MAX = Duration.ofSeconds(30);
 

@@ -19,6 +19,7 @@ import dev.vitrine.workload.LedgerPage;
 import javafx.scene.image.Image;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,6 +35,7 @@ import java.util.List;
 /// recording of each lesson up to that moment is stored, and the test draws it. After a change to a
 /// lesson, `mvn test -Dtest=KeyMomentsTest -Dmoments=write -Dgoldens=write -Dlessons=epochs`
 /// records it again.
+@Tag("slow")
 final class KeyMomentsTest {
     private static final Path RUNS = Path.of("src/test/resources/lessons");
     private static final LessonLibrary SHIPPED =

@@ -11,6 +11,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Objects;
 
 /// A whole session without a mouse: from an empty window to a killed broker, every lens, and a
 /// record that is read under the microscope.
+@Tag("slow")
 final class KeyboardJourneyTest {
     /// More than there are stops in any part of the window.
     private static final int STOPS_MAX = 200;

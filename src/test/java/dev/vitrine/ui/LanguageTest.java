@@ -15,6 +15,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.text.Text;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A window that changes its language shows the same as one that began with it.
+@Tag("slow")
 final class LanguageTest {
     private static final int LOOKS_MAX = 20;
 

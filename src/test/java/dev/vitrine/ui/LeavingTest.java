@@ -15,6 +15,7 @@ import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -36,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 
 /// A cluster ends at once, whatever it and its clients wait for. The next lesson, a restart and the
 /// end of the window all wait for that.
+@Tag("slow")
 final class LeavingTest {
     private static final Duration LEAVE_MAX = Duration.ofSeconds(2);
     private static final LessonLibrary SHIPPED =

@@ -14,6 +14,7 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// A speaker teaches a class with the keys of a clicker, on one screen and on two.
+@Tag("slow")
 final class LectureJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

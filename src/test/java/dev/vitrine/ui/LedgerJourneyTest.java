@@ -18,6 +18,7 @@ import javafx.scene.input.KeyCode;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Objects;
 
 /// Lessons S6 and S10 by hand: records acknowledged by one broker are lost with it, the ledger says
 /// so, and a click shows them on the lanes and under the microscope.
+@Tag("slow")
 final class LedgerJourneyTest {
     private static final TopicPartition ID = new TopicPartition("orders", 0);
 

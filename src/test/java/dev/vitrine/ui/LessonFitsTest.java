@@ -24,6 +24,7 @@ import javafx.scene.layout.Pane;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 /// In each step of each lesson, the student can read the sentence, the question and all answers,
 /// and reach the button, whatever the size of the window and of the text. `-Dlessons=epochs,racks`
 /// selects lessons.
+@Tag("slow")
 final class LessonFitsTest {
     /// A lower stage could not show anything.
     private static final double STAGE_HEIGHT_MIN = 100;

@@ -16,6 +16,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Pane;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// A student takes lessons in the window, answers their questions and goes on to their ends.
+@Tag("slow")
 final class LessonInWindowTest {
     /// A lesson's steps, with room; more means that it goes round in circles.
     private static final int TURNS_MAX = 100;

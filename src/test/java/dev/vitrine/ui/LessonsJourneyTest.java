@@ -12,6 +12,7 @@ import dev.vitrine.ui.model.LessonModel;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// A person goes to and fro in a lesson, and makes lessons of their own.
+@Tag("slow")
 final class LessonsJourneyTest {
     private static final Path SHIPPED = Path.of("scenarios", "first-record.json");
 

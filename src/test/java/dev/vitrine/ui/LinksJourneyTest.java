@@ -9,11 +9,13 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /// Faults of links by hand: begun, listed, ended, taken back.
+@Tag("slow")
 final class LinksJourneyTest {
     private static OpenWindow open;
 

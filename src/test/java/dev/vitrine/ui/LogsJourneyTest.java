@@ -10,12 +10,14 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Objects;
 
 /// A person at the microscope: goes along a log, looks closer, picks a record, and sees the log of
 /// a broker that is down as it was.
+@Tag("slow")
 final class LogsJourneyTest {
     private static final int RECORDS = 200;
 

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 
 /// Every cell under the microscope is the record that lies in that broker's own log, and what an
 /// outside consumer reads.
+@Tag("slow")
 final class LogsTruthTest {
     private static final int RECORDS = 9;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.clients.LiveCluster;
 import dev.vitrine.lesson.file.LessonLibrary;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// What the window can open with, besides a new cluster and a lesson.
+@Tag("slow")
 final class OpeningTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

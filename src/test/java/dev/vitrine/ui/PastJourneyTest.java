@@ -15,6 +15,7 @@ import dev.vitrine.ui.model.Forms;
 import javafx.geometry.Point2D;
 import javafx.scene.control.Labeled;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import java.util.Objects;
 
 /// A person looks back: the ledger, the records and the bytes are those of then, also when the run
 /// is opened from a file and there is no cluster any more.
+@Tag("slow")
 final class PastJourneyTest {
     private static final double DRAWER_HEIGHT = 420;
     private static final String THEN = "sent 6 = acknowledged 6 + failed 0 + pending 0";

@@ -12,6 +12,7 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Question;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A class sees the records and the clients that the author of a lesson sees in the window.
+@Tag("slow")
 final class ProjectorStageTest {
     private static final Path RUNS = Path.of("src/test/resources/lessons");
     private static final LessonLibrary SHIPPED =

@@ -11,6 +11,7 @@ import dev.vitrine.ui.model.LessonModel.Question;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Students who share a computer take a teacher's lesson, and save their answers.
+@Tag("slow")
 final class SavedAnswersJourneyTest {
     private static final String LESSON =
             """

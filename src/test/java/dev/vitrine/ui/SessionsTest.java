@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /// One cluster runs at a time, however fast a person wants another.
+@Tag("slow")
 class SessionsTest {
     /// Below those that systems give away by themselves.
     private static final int PORT_FIRST = 21_000;

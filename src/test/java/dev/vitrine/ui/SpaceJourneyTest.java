@@ -8,12 +8,14 @@ import dev.vitrine.ui.model.LessonModel;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
 import java.util.List;
 
 /// Space does what the main button says, whatever the student has clicked before.
+@Tag("slow")
 final class SpaceJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

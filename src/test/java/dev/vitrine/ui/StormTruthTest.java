@@ -23,6 +23,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// After a storm of faults, at rest, every fact on the stage is what an outside admin client says.
+@Tag("slow")
 final class StormTruthTest {
     private static final int PARTITIONS = 4;
     private static final String GROUP = "group-billing";

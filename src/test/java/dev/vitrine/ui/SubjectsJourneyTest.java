@@ -19,6 +19,7 @@ import javafx.scene.text.Text;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Whatever is clicked on the stage is what the inspector tells about, with what can be done to it.
+@Tag("slow")
 final class SubjectsJourneyTest {
     /// Into a card's or lane's name: its middle may belong to something smaller.
     private static final double NAME_X = 30;

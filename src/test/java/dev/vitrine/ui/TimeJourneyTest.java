@@ -12,6 +12,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import java.util.Objects;
 
 /// A person stops the time, steps, runs to the next Produce, looks back, and keeps the run in a
 /// file.
+@Tag("slow")
 final class TimeJourneyTest {
     private OpenWindow open;
 

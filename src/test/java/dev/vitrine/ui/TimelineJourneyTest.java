@@ -13,6 +13,7 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// The space-time timeline, by hand: looked for, looked at closely, selected from, and saved.
+@Tag("slow")
 final class TimelineJourneyTest {
     private static final double DRAWER_HEIGHT = 340;
 

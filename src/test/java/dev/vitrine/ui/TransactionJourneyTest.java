@@ -10,11 +10,13 @@ import javafx.scene.control.Spinner;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /// A person starts a producer with a transactional id, and commits and aborts by hand.
+@Tag("slow")
 class TransactionJourneyTest {
     private static OpenWindow open;
 

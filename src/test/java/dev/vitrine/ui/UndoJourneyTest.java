@@ -10,11 +10,13 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
 
 /// What a person did is taken back with Ctrl+Z, the newest first; not while the past is shown.
+@Tag("slow")
 class UndoJourneyTest {
     @Test
     void aSettingAndAKilledBrokerAreTakenBack() {

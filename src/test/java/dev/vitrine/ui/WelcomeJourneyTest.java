@@ -11,6 +11,7 @@ import dev.vitrine.ui.model.LessonModel;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ final class WelcomeJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void returningUserGoesOnWhereTheyWere() {
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
             Await.until("the next lesson", () -> !text(open, "#main-button").isEmpty());
@@ -100,6 +102,7 @@ final class WelcomeJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void welcomeThatDoesNotStartSaysWhyAndCanBeTriedAgain() throws IOException {
         String good = Files.readString(LESSONS.welcome().orElseThrow());
         String rate = "\"recordsPerSecond\": 2,";
@@ -122,6 +125,7 @@ final class WelcomeJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void ownWorkIsDiscardedOnlyIfTheUserAgrees() {
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
             Await.until("one control pulses", () -> control(open).isPresent());

@@ -25,6 +25,7 @@ import javafx.scene.text.Text;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
 
 /// In a window of every size, enlarged by any percentage or for a projector, what stands in a row
 /// fits into it.
+@Tag("slow")
 class WindowFitsTest {
     private static final int[][] SIZES = {
         {960, 540}, {1_024, 768}, {1_280, 720}, {1_440, 900}, {1_920, 1_080}, {3_840, 2_160}

@@ -11,6 +11,7 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A person at the real window, with mouse and keys, over a real cluster.
@@ -62,6 +63,7 @@ final class WindowJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void formSaysWhatIsWrongAndStaysOpen() {
         open.robot.clickOn("#addTopic");
         open.robot.clickOn("#add-topic-name").eraseText(20).write("two words");
@@ -72,6 +74,7 @@ final class WindowJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void keysAreLettersWhereOneTypes() {
         open.robot.clickOn("#stage");
         open.robot.type(KeyCode.DIGIT1);
@@ -85,6 +88,7 @@ final class WindowJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void keysSheetComesAndGoesWhereverTheFocusIs() {
         Fx.on(() -> {
             open.robot.lookup("#story-trouble").query().requestFocus();
@@ -97,6 +101,7 @@ final class WindowJourneyTest {
     }
 
     @Test
+    @Tag("slow")
     void panelsFoldAndTheStageGetsTheRoom() {
         double before = Fx.on(() -> open.window().stage().getWidth());
         open.robot.type(KeyCode.F7);

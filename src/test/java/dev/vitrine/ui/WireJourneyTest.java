@@ -10,11 +10,13 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Optional;
 
 /// From a record that is produced to its bytes on the wire, by hand.
+@Tag("slow")
 final class WireJourneyTest {
     /// Room for all lifelines.
     private static final double DRAWER_HEIGHT = 340;

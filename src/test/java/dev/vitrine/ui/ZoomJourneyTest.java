@@ -9,6 +9,7 @@ import dev.vitrine.ui.model.Forms;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /// A person looks at the real window's stage from nearer and farther.
+@Tag("slow")
 final class ZoomJourneyTest {
     private static final int PARTITIONS = 3;
 

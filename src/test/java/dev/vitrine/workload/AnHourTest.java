@@ -7,6 +7,7 @@ import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.projection.Projector;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 
 /// What the window keeps does not grow with the length of a run: an hour at a thousand records a
 /// second, told to the projector and the ledger as fast as they take it.
+@Tag("slow")
 final class AnHourTest {
     private static final int PARTITIONS = 6;
     private static final int TICK_MS = 10;

@@ -18,6 +18,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ import java.util.function.Predicate;
 
 /// What the ledger says of records in the logs of a real cluster.
 @Timeout(120)
+@Tag("slow")
 final class LedgerLiveTest {
     private static final int EVENTS_MAX = 200_000;
     private static final Duration LOOK = Duration.ofMillis(50);

@@ -11,6 +11,7 @@ import dev.vitrine.workload.RecordFate.State;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -305,6 +306,7 @@ final class LedgerTest {
     }
 
     @Test
+    @Tag("slow")
     void fatesBeyondTheLimitAreForgottenAndCounted() {
         List<RecordId> sent = send("app", 3);
         sent.forEach(id -> ledger.acknowledged(id, 0, id.number() - 1));

@@ -23,6 +23,7 @@ import dev.vitrine.workload.Administrator.Owner;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,6 +38,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 @Timeout(60)
+@Tag("slow")
 final class ActionExecutorTest {
     private final EventHub hub = new EventHub();
     private Player player;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.vitrine.lesson.json.LessonFileException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +168,7 @@ final class LessonValidatorTest {
     }
 
     @Test
+    @Tag("slow")
     void damagedFileIsRejectedWithItsPositionOrStillValid() throws IOException {
         Map<Path, String> texts = new LinkedHashMap<>();
         for (Path file : shipped()) {

@@ -17,6 +17,7 @@ import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.Objects;
 
 /// Before the test of a challenge, a student can change what the challenge allows, and nothing
 /// else. During the test, the student can change nothing.
+@Tag("slow")
 final class ChallengeLimitsTest {
     private static final Lesson LESSON =
             LessonReader.read(

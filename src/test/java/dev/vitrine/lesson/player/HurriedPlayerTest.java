@@ -10,6 +10,7 @@ import dev.vitrine.live.EventHub;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +19,7 @@ import java.util.Map;
 
 /// When the waits of a player skip time.
 @Timeout(120)
+@Tag("slow")
 final class HurriedPlayerTest {
     private static final long WAIT_MS = 400;
 

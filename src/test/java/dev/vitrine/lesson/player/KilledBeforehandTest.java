@@ -23,6 +23,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import java.io.IOException;
@@ -43,9 +44,10 @@ import java.util.stream.Stream;
 /// still comes to its end, and what it explains is true. `-Dlessons=epochs,racks` selects lessons.
 ///
 /// Challenges are not among them: their only steps are a test, and nobody acts while it runs.
+@Tag("slow")
 final class KilledBeforehandTest {
-    /// More clusters are too slow on a machine with two cores, as in `LessonsTest`.
-    private static final int AT_ONCE = 2;
+    /// Lessons mostly wait, as in `LessonsTest`.
+    private static final int AT_ONCE = 6;
 
     private static final int MINUTES_MAX = 5;
 

@@ -13,6 +13,7 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.live.EventHub;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// How a lesson deals with delays, timeouts and pauses.
+@Tag("slow")
 final class PlayerTest {
     private static Lesson lesson(String steps) {
         return withChapter("\"steps\": [" + steps + "]");

@@ -13,6 +13,7 @@ import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.workload.ConsumerPlan;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ import java.util.function.BiConsumer;
 
 /// A student does the actions of a lesson early, twice, or does something else.
 @Timeout(120)
+@Tag("slow")
 final class PlayerWithStudentTest {
     private static final String KILL =
             """

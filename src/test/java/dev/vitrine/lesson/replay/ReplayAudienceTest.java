@@ -18,6 +18,7 @@ import dev.vitrine.lesson.player.Turn;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.projection.snapshot.Snapshot;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /// Replays a lesson up to a step, with the user's actions. Then the user continues.
+@Tag("slow")
 final class ReplayAudienceTest {
     /// The step in which the leader dies.
     private static final String KILLED = "1.6";

@@ -31,6 +31,7 @@ import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.ProducerPlan;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -44,6 +45,7 @@ import java.util.function.Predicate;
 
 /// Repeats a user's actions on another cluster, which reaches the same state.
 @Timeout(120)
+@Tag("slow")
 final class SessionReplayTest {
     /// A follower without answers stays in sync, even on a slow machine.
     private static final Lesson FREE_PLAY =

@@ -12,6 +12,7 @@ import dev.vitrine.projection.snapshot.GroupHistory.Hold;
 import dev.vitrine.projection.snapshot.GroupHistory.Ownership;
 import dev.vitrine.projection.snapshot.GroupHistory.Rebalance;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// What holds of a group's past whatever its coordinator and its members tell, in any order.
+@Tag("slow")
 class GroupHistoryChanceTest {
     private static final String GROUP = "billing";
     private static final int PARTITIONS = 8;

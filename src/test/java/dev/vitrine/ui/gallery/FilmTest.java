@@ -18,6 +18,7 @@ import javafx.application.Platform;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
 
 /// A run in which a broker dies, as a GIF and as PNG pictures.
+@Tag("slow")
 final class FilmTest {
     private static final int WIDTH = 960;
     private static final int HEIGHT = 540;

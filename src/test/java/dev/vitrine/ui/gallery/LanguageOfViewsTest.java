@@ -14,6 +14,7 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Views reuse a drawing while nothing changes. A new language is a change, too.
+@Tag("slow")
 class LanguageOfViewsTest {
     @AfterEach
     void english() {

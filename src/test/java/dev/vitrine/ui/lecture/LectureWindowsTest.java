@@ -13,9 +13,11 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The two windows of a lecture get to their screens.
+@Tag("slow")
 final class LectureWindowsTest {
     private static final Rectangle2D LAPTOP = new Rectangle2D(0, 0, 1_000, 1_000);
     private static final Rectangle2D PROJECTOR = new Rectangle2D(1_000, 0, 640, 480);

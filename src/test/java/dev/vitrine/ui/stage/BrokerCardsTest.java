@@ -14,6 +14,7 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.gallery.Exhibit;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What holds of the brokers' cards in whatever place they have.
+@Tag("slow")
 class BrokerCardsTest {
     private static final Map<String, Exhibit> SHOWN =
             Stream.of(
