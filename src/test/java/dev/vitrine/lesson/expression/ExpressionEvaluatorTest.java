@@ -497,6 +497,28 @@ final class ExpressionEvaluatorTest {
         assertThat(check.result(0).found()).isEqualTo("size(isr(orders-0)) is 1");
     }
 
+    @Test
+    void whatMustNeverHappenHoldsUntilItHappensOnce() {
+        Expectation never =
+                new Expectation(
+                        "1.1.1",
+                        "alone",
+                        Expectation.When.NEVER,
+                        new ParsedExpression(read("size(isr(orders-0)) == 1")),
+                        0);
+        ContinuousCheck check = new ContinuousCheck(never, new Ledger(), named);
+
+        partition(2, 5, List.of(2, 3));
+        check.accept(projector.snapshot());
+        assertThat(check.result(0).holds()).isTrue();
+
+        partition(2, 5, List.of(2));
+        check.accept(projector.snapshot());
+        partition(2, 5, List.of(2, 3));
+        check.accept(projector.snapshot());
+        assertThat(check.result(0).holds()).isFalse();
+    }
+
     private static Event started(String name, Event.ClientKind kind, String group) {
         return new Event.ClientStarted(Event.OUTSIDE, 1, name, kind, "orders", group, Map.of());
     }

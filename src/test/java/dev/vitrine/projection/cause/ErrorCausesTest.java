@@ -509,4 +509,37 @@ final class ErrorCausesTest extends EventsByHand {
                         new Subject.OfPartition(
                                 "__consumer_offsets", Utils.abs("billing".hashCode()) % 5));
     }
+
+    @Test
+    void errorIsToldThoughOtherConnectionsCloseBeforeItsAnswer() {
+        emit(
+                new Event.RequestReceived(
+                        1,
+                        now,
+                        7,
+                        Event.OUTSIDE,
+                        "checkout",
+                        "Produce",
+                        13,
+                        1,
+                        100,
+                        "orders-0",
+                        ORDERS));
+        emit(new Event.ClientDisconnected(1, now, 8));
+        emit(new Event.ClientDisconnected(2, now, 7));
+        emit(
+                new Event.ResponseSent(
+                        1,
+                        now,
+                        7,
+                        Event.OUTSIDE,
+                        "checkout",
+                        "Produce",
+                        1,
+                        50,
+                        0,
+                        "CORRUPT_MESSAGE"));
+
+        assertThat(lastError().text()).endsWith("CORRUPT_MESSAGE");
+    }
 }

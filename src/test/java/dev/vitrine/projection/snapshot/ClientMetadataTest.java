@@ -138,4 +138,37 @@ class ClientMetadataTest {
         emit(new Event.ClientStopped(Event.OUTSIDE, now, "c", Reason.NONE));
         assertThat(projector.snapshot().metadataOf("c")).isNull();
     }
+
+    @Test
+    void aWrongLeaderNoLongerMattersWhenTheConsumerGivesThePartitionUp() {
+        start(Event.ClientKind.CONSUMER, "billing");
+        believes(2, Map.of("orders", List.of(0)), "c-1");
+        assertThat(metadataOf().stale())
+                .as("its group is not known yet")
+                .extracting(Stale::about)
+                .containsExactly(About.LEADER);
+
+        believes(2, Map.of(), "c-1");
+
+        assertThat(metadataOf().isStale()).isFalse();
+    }
+
+    @Test
+    void aProducerIsWrongAboutEachPartitionByItself() {
+        start(Event.ClientKind.PRODUCER, "");
+        emit(new Event.PartitionChanged(1, now, "orders", 1, List.of(1), List.of(1), 1, 0, 0));
+        believes(Map.of("orders", List.of(2, 1)));
+        assertThat(metadataOf().stale()).extracting(Stale::id).containsExactly(ORDERS);
+        assertThat(projector.snapshot().metadataOf("another")).isNull();
+
+        believes(Map.of());
+        assertThat(metadataOf().leaders()).isEmpty();
+
+        emit(new Event.ClientStopped(Event.OUTSIDE, now, "c", Reason.NONE));
+        assertThat(projector.snapshot().clientMetadata()).isEmpty();
+    }
+
+    private void believes(Map<String, List<Integer>> leaders) {
+        emit(new Event.ClientBelieved(Event.OUTSIDE, now, "c", leaders, Map.of(), "", -1));
+    }
 }

@@ -11,6 +11,8 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.EventsByHand;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Message;
+import dev.vitrine.projection.snapshot.Snapshot.Outcome;
 import dev.vitrine.projection.snapshot.Snapshot.Tone;
 
 import org.junit.jupiter.api.Test;
@@ -173,5 +175,103 @@ final class ClientsTest extends EventsByHand {
         connect("and another", 1, 1_001);
         assertThat(projector.snapshot().clients()).hasSize(SnapshotLimits.CLIENTS_MAX);
         assertThat(projector.snapshot().activity()).hasSize(lines + 1);
+    }
+
+    @Test
+    void theStorySaysWhatKindOfClientStartsAndWhyItStops() {
+        start("kitchen", ClientKind.CONSUMER, "cooks");
+        assertThat(lastLine().text()).isEqualTo("consumer kitchen starts on orders");
+
+        emit(new Event.ClientStopped(Event.OUTSIDE, now, "kitchen", new Reason.Other("no soup")));
+        assertThat(lastLine().text()).isEqualTo("kitchen stopped: no soup");
+    }
+
+    @Test
+    void aProducerShowsAllItsLostRecords() {
+        start("checkout", ClientKind.PRODUCER, "");
+        emit(new Event.ProducerProgressed(Event.OUTSIDE, now, "checkout", 20, 20, 0, 0));
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 14));
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 17, 17));
+
+        assertThat(client("checkout").produced()).isEqualTo(new Snapshot.Produced(20, 20, 0, 0, 6));
+    }
+
+    @Test
+    void aNodeThatEndsCutsNoRequestOfAnother() {
+        ask(1, 7, "Produce");
+        ask(2, 8, "Produce");
+        kill(2);
+
+        assertThat(outcomes()).containsExactly(Outcome.WAITING, Outcome.CUT);
+    }
+
+    /// A broker reads the next request of a connection only when it is done with the last.
+    @Test
+    void aRequestWithoutAnAnswerIsOverWhenTheNextIsRead() {
+        ask(1, 7, "Produce");
+        ask(1, 7, "Produce");
+
+        assertThat(outcomes()).containsExactly(Outcome.UNANSWERED, Outcome.WAITING);
+    }
+
+    @Test
+    void aHeartbeatIsShownByItselfOnlyWhileItIsFresh() {
+        answer("Heartbeat", "NONE", "billing", Map.of());
+        applied(Reason.NONE);
+        assertThat(projector.snapshot().messages()).hasSize(1);
+        assertThat(projector.snapshot().timeline().beats()).isEmpty();
+
+        now += SnapshotLimits.BEAT_FRESH_MS;
+        applied(Reason.NONE);
+        assertThat(projector.snapshot().messages()).isEmpty();
+        assertThat(projector.snapshot().timeline().beats()).hasSize(1);
+    }
+
+    @Test
+    void requestsOfNodesAreKeptApartAndNameTheirBroker() {
+        ask(1, 7, "Produce");
+        emit(new Event.RequestReceived(1, now, 8, 2, "replica", "Fetch", 13, 1, 100, "", Map.of()));
+
+        assertThat(projector.snapshot().messages())
+                .extracting(Message::seq, Message::from)
+                .containsExactly(tuple(0L, "kcat"));
+        assertThat(projector.snapshot().nodeMessages())
+                .extracting(Message::seq, Message::from)
+                .containsExactly(tuple(1L, "broker 2"));
+    }
+
+    @Test
+    void eachSliceOfTheTimelineCountsItsOwnRequests() {
+        long startMs = 400 * SnapshotLimits.FLOW_MS;
+        for (int slice = 0; slice < 3; slice++) {
+            now = startMs + slice * SnapshotLimits.FLOW_MS + 1;
+            ask(1, 7, "Produce");
+            ask(1, 7, "Produce");
+        }
+
+        assertThat(projector.snapshot().timeline().flow())
+                .containsExactly(
+                        new Timeline.Flow(startMs, 1, 2, 0, 0),
+                        new Timeline.Flow(startMs + SnapshotLimits.FLOW_MS, 1, 2, 0, 0));
+    }
+
+    private void ask(int node, long connection, String api) {
+        emit(
+                new Event.RequestReceived(
+                        node,
+                        now,
+                        connection,
+                        Event.OUTSIDE,
+                        "kcat",
+                        api,
+                        13,
+                        1,
+                        100,
+                        "",
+                        Map.of()));
+    }
+
+    private List<Outcome> outcomes() {
+        return projector.snapshot().messages().stream().map(Message::outcome).toList();
     }
 }

@@ -587,4 +587,59 @@ class GroupHistoryTest {
         assertThat(series.id()).isEqualTo(id(0));
         assertThat(series.samples()).endsWith(7L, 8L, 9L);
     }
+
+    @Test
+    void onlyTheClientThatHasPausedIsPaused() {
+        startsConsumer("a");
+        startsConsumer("b");
+        assertThat(pausedClients()).isEmpty();
+        twoMembersOfSixPartitions();
+        says("a", RebalanceStep.ASSIGNED, 0, 1, 2);
+        says("b", RebalanceStep.ASSIGNED, 3, 4, 5);
+
+        emit(new Event.ConsumerPaused(Event.OUTSIDE, now, "a", GROUP, orders(1)));
+
+        assertThat(pausedClients()).containsExactly("a");
+    }
+
+    private List<String> pausedClients() {
+        Snapshot snapshot = projector.snapshot();
+        return snapshot.clients().stream()
+                .filter(snapshot::isPaused)
+                .map(Snapshot.ClientView::name)
+                .toList();
+    }
+
+    @Test
+    void partitionHasNoOwnerFromTheMomentItsMemberLeaves() {
+        twoMembersOfSixPartitions();
+        leaves("a", "closed");
+
+        assertThat(told(0)).isEqualTo("a OWNED 1000+1000, UNOWNED 2000");
+    }
+
+    @Test
+    void secondsWithoutAnEventHaveTheirSamplesOfLagToo() {
+        emit(new Event.TopicCreated(1, now, "orders", "id", Map.of()));
+        emit(new Event.PartitionChanged(1, now, "orders", 0, List.of(1), List.of(1), 1, 0, 0));
+        classic("Stable", 1, member("a", 0));
+        for (long ms : new long[] {3_000, 500, 500}) {
+            pass(ms);
+            emit(new Event.HighWatermarkMoved(1, now, "orders", 0, 0));
+        }
+
+        assertThat(past().lags().getFirst().samples()).hasSize(4);
+    }
+
+    @Test
+    void timeWithoutAnOwnerGrowsWhileARebalanceLasts() {
+        twoMembersOfSixPartitions();
+        long before = past().unownedMs(now);
+        leaves("a", "closed");
+        classic("PreparingRebalance", 1, member("b", 3, 4, 5));
+        pass(200);
+
+        assertThat(past().unownedMs(now) - before).as("three partitions").isEqualTo(3 * 200);
+        assertThat(past().unownedMs(past().rebalances().getLast(), now)).isEqualTo(3 * 200);
+    }
 }

@@ -3,6 +3,7 @@ package dev.vitrine.projection.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.Event.QuorumRole;
 import dev.vitrine.event.Reason;
 import dev.vitrine.projection.EventsByHand;
@@ -113,5 +114,142 @@ final class NodesTest extends EventsByHand {
         assertThat(Objects.requireNonNull(orders().log(1)).lost())
                 .containsExactly(new Range(10, 15));
         assertThat(Objects.requireNonNull(orders().log(2)).lost()).isEmpty();
+    }
+
+    @Test
+    void aGhostGetsItsMarksWhenItsRecordsTurnOutToBeLost() {
+        emit(
+                new Event.ReplicaOpened(
+                        1, now, "orders", 0, 0, 10, 15, List.of(new EpochStart(0, 0))));
+        emit(
+                new Event.ReplicaOpened(
+                        2, now, "orders", 0, 0, 10, 10, List.of(new EpochStart(0, 0))));
+        partition(List.of(2), 2, 1, Reason.NONE);
+        emit(new Event.LogTruncated(1, now, "orders", 0, 10, 15));
+        assertThat(log(1).ghosts().getFirst().lost()).isEmpty();
+
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 14));
+
+        assertThat(log(1).ghosts().getFirst().lost()).containsExactly(new Range(10, 15));
+    }
+
+    @Test
+    void lostRecordsLoseTheirMarksWhenTheirBrokerLeadsAgain() {
+        emit(new Event.RecordsAppended(1, now, "orders", 0, 0, 14, 0, 1, 100));
+        emit(new Event.RecordsAppended(2, now, "orders", 0, 0, 9, 0, 1, 100));
+        partition(List.of(2), 2, 1, Reason.NONE);
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 10, 14));
+        assertThat(log(1).lost()).isNotEmpty();
+
+        partition(List.of(1), 1, 2, Reason.NONE);
+
+        assertThat(log(1).lost()).isEmpty();
+    }
+
+    @Test
+    void aLogHasEachEpochOnceFromItsFirstRecordOn() {
+        emit(new Event.RecordsAppended(1, now, "orders", 0, 0, 4, 0, 1, 100));
+        emit(new Event.RecordsAppended(1, now, "orders", 0, 5, 9, 0, 1, 100));
+        emit(new Event.RecordsAppended(1, now, "orders", 0, 10, 14, 3, 1, 100));
+        emit(new Event.LogTruncated(1, now, "orders", 0, 15, 15));
+
+        assertThat(log(1).epochs()).containsExactly(new EpochStart(0, 0), new EpochStart(3, 10));
+        assertThat(List.of(log(1).epochAt(9), log(1).epochAt(10))).containsExactly(0, 3);
+        assertThat(log(1).ghosts()).as("nothing was cut off").isEmpty();
+    }
+
+    @Test
+    void theBatchesOfAFollowerAreNotCounted() {
+        emit(new Event.RecordsAppended(2, now, "orders", 0, 0, 4, 0, 1, 100));
+
+        assertThat(orders().batches()).isZero();
+    }
+
+    @Test
+    void onlyTheNewestBallotsAreKept() {
+        for (int epoch = 0; epoch <= SnapshotLimits.BALLOTS_MAX; epoch++) {
+            emit(new Event.VoteCast(2, now, epoch, 1, false, true));
+        }
+
+        assertThat(projector.snapshot().diagnostics().quorum().ballots())
+                .hasSize(SnapshotLimits.BALLOTS_MAX)
+                .startsWith(
+                        new QuorumStatus.Ballot(
+                                now - 10L * SnapshotLimits.BALLOTS_MAX, 1, 2, 1, false, true));
+    }
+
+    @Test
+    void theQuorumHasItsLeaderUntilThatNodeTakesAnotherRole() {
+        emit(new Event.QuorumRoleTaken(2, now, 4, QuorumRole.LEADER, 2, Reason.NONE));
+        emit(new Event.QuorumRoleTaken(1, now, 4, QuorumRole.FOLLOWER, 2, Reason.NONE));
+        assertThat(projector.snapshot().diagnostics().quorum().leader()).isEqualTo(2);
+
+        emit(new Event.QuorumRoleTaken(2, now, 4, QuorumRole.RESIGNED, 2, Reason.NONE));
+        assertThat(projector.snapshot().diagnostics().quorum().leader()).isEqualTo(-1);
+    }
+
+    @Test
+    void eachRecordOfMetadataIsListedOnceWithWhatItIsAbout() {
+        fence(2);
+        for (Event event :
+                List.of(
+                        new Event.BrokerUnregistered(1, now, 3),
+                        new Event.ConfigChanged(1, now, "topic orders", "retention.ms", "1"),
+                        new Event.TopicDeleted(1, now, "orders", "id"))) {
+            emit(event);
+            applied(Reason.NONE);
+        }
+        emit(new Event.MetadataApplied(2, now, offset - 1, 1, "Some", "words", Reason.NONE));
+
+        Subject topic = new Subject.OfTopic("orders");
+        assertThat(projector.snapshot().diagnostics().quorum().records())
+                .extracting(QuorumStatus.Record::about)
+                .endsWith(
+                        topic,
+                        ORDERS_0,
+                        new Subject.OfNode(2),
+                        new Subject.OfNode(3),
+                        topic,
+                        topic);
+    }
+
+    @Test
+    void recordsPerSecondAreThoseOfTheLastSecondOnly() {
+        for (int second = 0; second < 3; second++) {
+            for (int tenth = 0; tenth < 10; tenth++) {
+                long offset = second * 10L + tenth;
+                projector.apply(
+                        new Event.RecordsAppended(
+                                1, now + offset * 100, "orders", 0, offset, offset, 0, 1, 100));
+            }
+            assertThat(orders().recordsPerSecond()).isEqualTo(10);
+        }
+
+        projector.apply(new Event.RecordsAppended(1, now + 60_000, "orders", 0, 30, 30, 0, 1, 100));
+        assertThat(orders().recordsPerSecond()).isEqualTo(1);
+    }
+
+    @Test
+    void aFaultIsAWarningAndItsRepairGoodNews() {
+        emit(new Event.FaultInjected(Event.OUTSIDE, now, "slow-disk 2 50"));
+        assertThat(tone(new Subject.OfNode(2))).isEqualTo(Tone.WARNING);
+
+        emit(new Event.FaultInjected(Event.OUTSIDE, now, "mend-disk 2"));
+        assertThat(tone(new Subject.OfNode(2))).isEqualTo(Tone.GOOD);
+    }
+
+    @Test
+    void theQuorumHasNoMajorityWhenHalfOfItsVotersAreDown() {
+        emit(new Event.NodeStarted(4, now, false, true, 0, 9_194, ""));
+        emit(new Event.NodeStarted(5, now, true, false, 9_095, 0, ""));
+        kill(1);
+        assertThat(projector.snapshot().diagnostics().quorum().hasNoMajority()).isFalse();
+
+        kill(2);
+        assertThat(projector.snapshot().diagnostics().quorum().hasNoMajority()).isTrue();
+    }
+
+    private Snapshot.ReplicaView log(int node) {
+        return Objects.requireNonNull(orders().log(node));
     }
 }
