@@ -569,6 +569,20 @@ final class LedgerTest {
         assertThat(RecordId.ofRun(tombstone, "today")).isEqualTo(id);
     }
 
+    @Test
+    void recordWhoseOffsetAnotherHasTakenIsNoLongerInThatLog() {
+        List<RecordId> sent = send("app", 2);
+        ledger.seen("orders", 0, 1, Map.of(5L, sent.getFirst()));
+        ledger.seen("orders", 0, 2, Map.of(5L, sent.getFirst()));
+        ledger.seen("orders", 0, 1, Map.of(5L, sent.getLast()));
+
+        ledger.cut("orders", 0, 2, 5);
+
+        assertThat(ledger.fates("orders"))
+                .extracting(RecordFate::standing)
+                .containsExactly(RecordStatus.TRUNCATED, RecordStatus.IN_LOG);
+    }
+
     private LedgerPage page() {
         LedgerState state = new LedgerState();
         entries.forEach(state::apply);

@@ -53,6 +53,7 @@ final class StateComparisonTest extends EventsByHand {
     @Test
     void theFactNamesNodesLeadersAndTheLogsOfBrokersThatRun() {
         kill(2);
+        emit(new Event.TopicCreated(1, now, "__consumer_offsets", "id-0", Map.of()));
         partition("__consumer_offsets", 0, ALL, 1, 0, Reason.NONE);
 
         assertThat(condition(false))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.fault.Fault;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,13 +126,27 @@ class UncausedFailuresTest {
     }
 
     @Test
-    void aKillExplainsNothingLongAfterTheRestart() {
+    void aKillExplainsFailuresUntilSoonAfterTheRestart() {
         failures.accept(new Event.NodeEnded(2, now, Event.Ending.KILLED, ""));
         failures.accept(new Event.NodeStarted(2, now, true, true, 0, 0, ""));
+        elect();
+        assertThat(failures.found()).isEmpty();
+
         now += 60_000;
         elect();
         loseMember();
 
         assertThat(failures.found()).hasSize(2);
+    }
+
+    @Test
+    void aDroppedFrameExplainsFailuresOnlySoonAfterIt() {
+        inject(new Fault.SwallowFrame(17).text());
+        loseSession(2);
+        assertThat(failures.found()).isEmpty();
+
+        now += 60_000;
+        loseSession(2);
+        assertThat(failures.found()).hasSize(1);
     }
 }

@@ -374,4 +374,19 @@ final class IncidentsTest extends EventsByHand {
                         tuple(Kind.LEADERLESS, 1L, false),
                         tuple(Kind.UNDER_REPLICATED, 1L, false));
     }
+
+    @Test
+    void brokerThatEndsBeforeAllWereLetInIsNotMissedYet() {
+        Projector fresh = new Projector();
+        for (int node = 1; node <= 2; node++) {
+            fresh.apply(new Event.NodeStarted(node, 1_000, true, true, 9_090 + node, 0, ""));
+        }
+        fresh.apply(new Event.NodeEnded(2, 1_001, Event.Ending.KILLED, ""));
+        for (int node = 1; node <= 2; node++) {
+            fresh.apply(new Event.BrokerFencingChanged(1, 1_002, node, node, false, false));
+        }
+        fresh.apply(new Event.MetadataApplied(1, 1_002, 1, 1, "Some", "words", Reason.NONE));
+
+        assertThat(fresh.snapshot().diagnostics().incidents()).isEmpty();
+    }
 }

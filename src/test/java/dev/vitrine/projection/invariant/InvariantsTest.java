@@ -829,4 +829,11 @@ final class InvariantsTest {
 
         assertThat(violated()).isEmpty();
     }
+
+    @Test
+    void failedAndPendingRecordsCountTowardsThoseSent() {
+        emit(new Event.ProducerProgressed(Event.OUTSIDE, now, "checkout", 10, 7, 2, 1));
+
+        assertThat(violated()).isEmpty();
+    }
 }

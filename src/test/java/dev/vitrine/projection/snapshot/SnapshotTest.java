@@ -168,6 +168,7 @@ final class SnapshotTest extends EventsByHand {
     @Test
     void theWindowCountsNeitherControllersNorInternalTopics() {
         emit(new Event.NodeStarted(4, now, false, true, 0, 9_194, ""));
+        emit(new Event.TopicCreated(1, now, "__consumer_offsets", "id-0", Map.of()));
         partition("__consumer_offsets", 0, List.of(1), -1, 0, Reason.NONE);
         partition("orders", 1, List.of(1), 1, 0, Reason.NONE);
         kill(2);
