@@ -255,6 +255,19 @@ final class ClientsTest extends EventsByHand {
                         new Timeline.Flow(startMs + SnapshotLimits.FLOW_MS, 1, 2, 0, 0));
     }
 
+    @Test
+    void aLinkShowsOnlyThePartitionsThatItsClientAskedForLately() {
+        now = 60_000;
+        answer("Produce", "NONE", "orders-0", Map.of("orders", List.of(0, 99)));
+        assertThat(client("checkout").links().getFirst().produced())
+                .as("those that exist")
+                .containsExactly(new TopicPartition("orders", 0));
+
+        now += SnapshotLimits.LINK_FRESH_MS;
+        answer("Metadata", "NONE", "orders", Map.of());
+        assertThat(client("checkout").links().getFirst().produced()).isEmpty();
+    }
+
     private void ask(int node, long connection, String api) {
         emit(
                 new Event.RequestReceived(

@@ -249,6 +249,27 @@ final class NodesTest extends EventsByHand {
         assertThat(projector.snapshot().diagnostics().quorum().hasNoMajority()).isTrue();
     }
 
+    @Test
+    void theStorySaysWhoIsFencedAndWhatIsCompacted() {
+        fence(2);
+        emit(new Event.LogCompacted(1, now, "orders", 0, 0, 8, 2, 1, 500, 90));
+
+        assertThat(projector.snapshot().activity())
+                .extracting(ActivityLine::text)
+                .endsWith(
+                        "the controller fences broker 2",
+                        "broker 1 compacts orders-0 up to offset 8: from 500 to 90 bytes");
+    }
+
+    @Test
+    void aPartitionWithoutALeaderHasTheHighestHighWatermarkOfItsLogs() {
+        emit(new Event.ReplicaOpened(1, now, "orders", 0, 0, 7, 10, List.of()));
+        emit(new Event.ReplicaOpened(2, now, "orders", 0, 0, 9, 10, List.of()));
+        partition(ALL, -1, 1, Reason.NONE);
+
+        assertThat(orders().highWatermark()).isEqualTo(9);
+    }
+
     private Snapshot.ReplicaView log(int node) {
         return Objects.requireNonNull(orders().log(node));
     }
