@@ -817,7 +817,7 @@
                     <argument>--targetClasses=${mutation.classes}</argument>
                     <argument>--targetTests=${mutation.tests}</argument>
                     <argument>--excludedGroups=slow</argument>
-                    <argument>--jvmArgs=-Xmx2g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,--enable-native-access=ALL-UNNAMED,--sun-misc-unsafe-memory-access=allow</argument>
+                    <argument>--jvmArgs=-Xmx2g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Dorg.slf4j.simpleLogger.log.dev.vitrine=off,-Dglass.platform=Headless,-Dprism.order=sw,--enable-native-access=ALL-UNNAMED,--sun-misc-unsafe-memory-access=allow</argument>
                   </arguments>
                 </configuration>
               </execution>
