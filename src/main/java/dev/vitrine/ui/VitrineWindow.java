@@ -204,11 +204,13 @@ final class VitrineWindow implements AutoCloseable {
         sessions.setLessonLayout(lessonLayout);
         sessions.setDiscardQuestion(overlays::askToDiscard);
         timeBar.onSaveActions(own::saveActions);
+        LessonPanel lessonPanel = new LessonPanel(lesson, lessons, lessonList(own));
+        lessonPanel.followWhile(regions.frame().visibleProperty());
         panels =
                 new Panels(
                         preferences,
                         lesson.phaseProperty().isNotEqualTo(LessonModel.Phase.IDLE),
-                        new LessonPanel(lesson, lessons, lessonList(own)),
+                        lessonPanel,
                         inspector,
                         new VBox(films.bar(), timeBar),
                         drawer,

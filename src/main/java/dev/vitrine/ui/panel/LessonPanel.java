@@ -11,6 +11,9 @@ import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.beans.Observable;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableBooleanValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -61,6 +64,7 @@ public final class LessonPanel extends VBox {
     private final ScrollPane scroll = new ScrollPane(column);
     private final HBox foot = new HBox(8);
     private final LessonList lessons;
+    private final BooleanProperty isShown = new SimpleBooleanProperty(true);
 
     /// The narration and question that it last scrolled to.
     private List<Object> news = List.of();
@@ -104,6 +108,7 @@ public final class LessonPanel extends VBox {
         narration.textProperty().bind(model.narrationProperty());
         for (Observable each :
                 List.of(
+                        isShown,
                         model.phrasesProperty(),
                         model.phaseProperty(),
                         model.titleProperty(),
@@ -123,7 +128,15 @@ public final class LessonPanel extends VBox {
         }
     }
 
+    /// It follows the lesson only while this is true. Building its rows is slow.
+    public void followWhile(ObservableBooleanValue isShown) {
+        this.isShown.bind(isShown);
+    }
+
     private void arrange() {
+        if (!isShown.get()) {
+            return;
+        }
         if (model.phaseProperty().get() == Phase.IDLE) {
             heading.setAccessibleText(model.say(PanelText.LESSONS));
             getChildren().setAll(heading, lessons);
