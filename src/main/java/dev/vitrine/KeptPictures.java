@@ -3,9 +3,9 @@ package dev.vitrine;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.live.FileErrors;
 import dev.vitrine.live.RetriedFiles;
-import dev.vitrine.ui.Screenshot;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.draw.PictureDifference;
+import dev.vitrine.ui.still.Screenshot;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;

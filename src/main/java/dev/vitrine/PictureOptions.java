@@ -1,9 +1,9 @@
 package dev.vitrine;
 
 import dev.vitrine.live.FileErrors;
-import dev.vitrine.ui.LessonScreenshots.Format;
-import dev.vitrine.ui.Screenshot;
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.still.LessonScreenshots.Format;
+import dev.vitrine.ui.still.Screenshot;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;

@@ -14,10 +14,10 @@ import dev.vitrine.lesson.player.Report;
 import dev.vitrine.lesson.player.SnapshotFeed;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.EventHub;
-import dev.vitrine.ui.LessonScreenshots;
-import dev.vitrine.ui.Screenshot;
 import dev.vitrine.ui.WindowLauncher;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.still.LessonScreenshots;
+import dev.vitrine.ui.still.Screenshot;
 
 import org.jspecify.annotations.Nullable;
 

@@ -172,7 +172,9 @@ final class ArchitectureTest {
                         "dev.vitrine.replica..",
                         "dev.vitrine.quorum..",
                         "dev.vitrine.controller..",
+                        "dev.vitrine.coordinator..",
                         "dev.vitrine.group..",
+                        "dev.vitrine.transaction..",
                         "dev.vitrine.wire.."));
     }
 

@@ -3,9 +3,9 @@ package dev.vitrine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.vitrine.ui.Screenshot;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.still.Screenshot;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

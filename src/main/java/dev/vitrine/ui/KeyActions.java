@@ -6,11 +6,15 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.action.BrokerActions;
+import dev.vitrine.ui.action.FaultActions;
+import dev.vitrine.ui.action.TimeActions;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.ZoomControl;
+import dev.vitrine.ui.run.CurrentSession;
 
 import javafx.geometry.Side;
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.panel.CollapsiblePane;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.InspectorPanel;

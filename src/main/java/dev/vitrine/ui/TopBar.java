@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.ui.course.RunTitle;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.panel.AddressButton;
 import dev.vitrine.ui.panel.AddressButton.Size;
@@ -31,7 +32,7 @@ import java.util.stream.Collectors;
 /// address, buttons to add things, and a menu. In a narrow window it shortens its parts in the
 /// order of [#steps]. What no longer fits moves into a menu.
 @SuppressWarnings("NullAway.Init")
-final class TopBar {
+final class TopBar implements RunTitle {
     /// A lesson's title keeps this width until all other parts are shortened.
     private static final double BREADCRUMB_GOOD = 240;
 
@@ -231,8 +232,8 @@ final class TopBar {
 
     // ---- what it says --------------------------------------------------------------------------
 
-    /// @param where gives the title outside lessons, such as `Free play`
-    void breadcrumb(Supplier<String> where) {
+    @Override
+    public void breadcrumb(Supplier<String> where) {
         place =
                 () -> {
                     String words = where.get();
@@ -242,7 +243,8 @@ final class TopBar {
         row.fit();
     }
 
-    void breadcrumbOfLesson(String title) {
+    @Override
+    public void breadcrumbOfLesson(String title) {
         place = () -> breadcrumb.show(say("Lessons  ›  %s", title), title, "");
         place.run();
         row.fit();
@@ -256,7 +258,8 @@ final class TopBar {
     }
 
     /// Shows the timings in use, and Kafka's defaults in the tooltip.
-    void timings(TimingPreset used) {
+    @Override
+    public void timings(TimingPreset used) {
         timing = () -> showTimings(used);
         timing.run();
         row.fit();

@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.course.Lessons;
+
 import java.util.List;
 
 /// Runs what the view menu requests.

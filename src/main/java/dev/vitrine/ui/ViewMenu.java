@@ -3,6 +3,8 @@ package dev.vitrine.ui;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.OperatingSystem;
+import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.panel.PanelIcon;
 
 import javafx.scene.control.CheckMenuItem;

@@ -1,6 +1,8 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.common.ScreenFit;
+import dev.vitrine.ui.common.WindowPreferences;
 
 import javafx.application.Application;
 import javafx.stage.Screen;

@@ -13,9 +13,34 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.text.Texts;
-import dev.vitrine.ui.WindowPreferences.Layout;
+import dev.vitrine.ui.action.AddActions;
+import dev.vitrine.ui.action.BrokerActions;
+import dev.vitrine.ui.action.FaultActions;
+import dev.vitrine.ui.action.InspectorActions;
+import dev.vitrine.ui.action.TimeActions;
+import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.common.FilePrompt;
+import dev.vitrine.ui.common.LanguageChange;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.common.ScaledRoot;
+import dev.vitrine.ui.common.ScreenFit;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.common.WindowPreferences.Layout;
+import dev.vitrine.ui.course.Challenges;
+import dev.vitrine.ui.course.GlossaryActions;
+import dev.vitrine.ui.course.LessonFocus;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.Sessions;
+import dev.vitrine.ui.course.StageRecordings;
+import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.course.UserLessons;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.export.Films;
+import dev.vitrine.ui.export.PictureExport;
+import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.model.Forms;
@@ -31,6 +56,12 @@ import dev.vitrine.ui.panel.LessonPanel;
 import dev.vitrine.ui.panel.MetricRow;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.panel.ZoomControl;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.Pulse;
+import dev.vitrine.ui.run.RunFiles;
+import dev.vitrine.ui.run.RunIncidents;
+import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.run.TimeTravel;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.view.View;
 import dev.vitrine.ui.view.charts.ChartsView;
@@ -71,7 +102,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// The main window. Creates all parts and connects them. All methods are for the JavaFX thread.
-final class VitrineWindow implements AutoCloseable {
+public final class VitrineWindow implements AutoCloseable {
     private static final double STAGE_WIDTH_MIN = 360;
     private static final double STAGE_HEIGHT_MIN = 260;
     private static final double ZOOM_MARGIN = 6;
@@ -127,7 +158,8 @@ final class VitrineWindow implements AutoCloseable {
     private final FocusOrder parts;
     private final Lecture lecture;
 
-    VitrineWindow(StartOptions options, WindowPreferences preferences, LessonLibrary library) {
+    public VitrineWindow(
+            StartOptions options, WindowPreferences preferences, LessonLibrary library) {
         this.options = options;
         this.preferences = preferences;
         notifications = new Notifications(stage);
@@ -399,7 +431,7 @@ final class VitrineWindow implements AutoCloseable {
         panels.openTab(why.id());
     }
 
-    Scene scene() {
+    public Scene scene() {
         return scene;
     }
 
@@ -431,7 +463,7 @@ final class VitrineWindow implements AutoCloseable {
         return model;
     }
 
-    LessonModel lesson() {
+    public LessonModel lesson() {
         return lesson;
     }
 
@@ -443,7 +475,7 @@ final class VitrineWindow implements AutoCloseable {
         return challenges;
     }
 
-    void showLessonView() {
+    public void showLessonView() {
         challenges.refresh();
         bar.backToLesson("");
         lessonLayout.shownProperty().set(true);
@@ -462,7 +494,7 @@ final class VitrineWindow implements AutoCloseable {
         return lecture;
     }
 
-    LessonLayout layout() {
+    public LessonLayout layout() {
         return lessonLayout;
     }
 

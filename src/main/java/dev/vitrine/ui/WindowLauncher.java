@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.ui.course.StartOptions;
 
 import javafx.application.Application;
 

@@ -2,6 +2,8 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
 import dev.vitrine.ui.model.LessonModel;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.StartOptions;
 
 import javafx.stage.Stage;
 

@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.common.ScaledRoot;
+
 /// How far a window of a size is enlarged, for tests elsewhere.
 public final class Enlarging {
     private Enlarging() {}

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.LessonModel.Welcome;
 
 import javafx.scene.control.Labeled;

@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.panel.TimeBar;
+import dev.vitrine.ui.run.Session;
 
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;

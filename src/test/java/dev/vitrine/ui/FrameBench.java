@@ -3,8 +3,12 @@ package dev.vitrine.ui;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.gallery.DenseTraffic;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.run.RecordedMoment;
+import dev.vitrine.ui.run.Session;
 
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.LessonModel.Phase;

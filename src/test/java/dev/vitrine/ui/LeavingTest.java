@@ -11,6 +11,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.player.Audience;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.run.Session;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;

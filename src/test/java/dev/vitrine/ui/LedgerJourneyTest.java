@@ -12,6 +12,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.theme.Ink;
 
 import javafx.scene.input.KeyCode;

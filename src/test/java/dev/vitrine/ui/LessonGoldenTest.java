@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.Catalogue.Part;

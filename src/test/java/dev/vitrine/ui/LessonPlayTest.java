@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.course.LessonPlay;
 import dev.vitrine.ui.model.LessonModel;
 
 import org.junit.jupiter.api.Test;

@@ -24,6 +24,7 @@ import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.model.LogRange;
 import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.ui.run.LogReadText;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.clients.LiveCluster;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.course.StartOptions;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.run.Session;
 
 import javafx.geometry.Point2D;
 import javafx.scene.control.Labeled;

@@ -13,6 +13,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.ui.course.StageRecordings;
 import dev.vitrine.ui.glossary.RecordedStages;
 import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
 import dev.vitrine.workload.Workload;

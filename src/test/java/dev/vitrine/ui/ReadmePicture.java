@@ -1,8 +1,11 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.export.PictureExport;
 
 import javafx.application.Platform;
 import javafx.scene.control.Labeled;

@@ -2,6 +2,8 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.ui.run.Session;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.panel.RunSlider.Mark;
 import dev.vitrine.ui.panel.RunSlider.Trouble;
 import dev.vitrine.ui.panel.TimeBar;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.DilatableClock;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.ui.run.Session;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.snapshot.Incident;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
 import dev.vitrine.ui.panel.Chip;
+import dev.vitrine.ui.run.RunIncidents;
+import dev.vitrine.ui.run.TimeTravel;
 
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleRole;

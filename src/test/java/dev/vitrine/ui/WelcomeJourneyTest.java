@@ -3,10 +3,13 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.ui.WindowPreferences.Layout;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.common.WindowPreferences.Layout;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.run.Session;
 
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;

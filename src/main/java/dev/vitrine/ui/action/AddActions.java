@@ -1,0 +1,64 @@
+package dev.vitrine.ui.action;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.panel.AddPopovers;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.run.Undo;
+
+import java.util.concurrent.CompletableFuture;
+
+/// Runs what the forms for topics, producers and consumers request.
+public record AddActions(CurrentSession current) implements AddPopovers.Actions {
+    @Override
+    public CompletableFuture<?> add(Forms.Topic topic) {
+        return current.attempt(now -> now.create(topic));
+    }
+
+    @Override
+    public CompletableFuture<?> add(Forms.Producer producer) {
+        return current.attempt(now -> now.start(producer), stopped(producer.name()));
+    }
+
+    @Override
+    public CompletableFuture<?> add(Forms.Consumer consumer) {
+        return current.attempt(now -> now.start(consumer), stopped(consumer.name()));
+    }
+
+    @Override
+    public CompletableFuture<?> change(Forms.Producer producer) {
+        Session session = current.session();
+        Forms.Producer before =
+                session == null ? producer : session.producer(producer.name()).orElse(producer);
+        return current.attempt(
+                now -> now.change(producer),
+                new Undo.Step(
+                        say("%s has its old settings", producer.name()),
+                        now -> now.change(before)));
+    }
+
+    @Override
+    public CompletableFuture<?> change(Forms.Consumer consumer) {
+        Session session = current.session();
+        Forms.Consumer before =
+                session == null ? consumer : session.consumer(consumer.name()).orElse(consumer);
+        return current.attempt(
+                now -> now.change(consumer),
+                new Undo.Step(
+                        say("%s has its old settings", consumer.name()),
+                        now -> now.change(before)));
+    }
+
+    @Override
+    public void failed(String sentence) {
+        current.showError(sentence);
+    }
+
+    private static Undo.Step stopped(String client) {
+        return new Undo.Step(
+                say("%s is stopped", client), now -> now.perform(new Action.StopClient(client)));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.vitrine.ui.action;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.FaultDescription;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.NodeStatus;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.run.Undo;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Applies faults to the current cluster. Those that last can be undone.
+public record FaultActions(CurrentSession current) {
+
+    public void apply(Fault fault) {
+        FaultDescription description = describe(fault);
+        if (description.undone().isEmpty()) {
+            current.command(now -> now.apply(fault));
+            return;
+        }
+        current.command(now -> now.apply(fault), new Undo.Step(description.undone(), back(fault)));
+    }
+
+    private static FaultDescription describe(Fault fault) {
+        return fault.description(node -> say("broker %s", node));
+    }
+
+    /// What undoes a fault that is not in effect yet.
+    private Consumer<Session> back(Fault fault) {
+        if (fault.end() instanceof Fault.Restart restart) {
+            return now -> now.apply(restart);
+        }
+        List<Fault> before = current.faults();
+        if (fault instanceof Fault.OfMachine ofMachine && ofMachine.mayEndProcess()) {
+            int node = ofMachine.node();
+            Session session = current.session();
+            boolean ran = session != null && !isDown(session.cluster(), node);
+            return now -> {
+                restore(now, before);
+                if (ran && isDown(now.cluster(), node)) {
+                    now.apply(new Fault.Restart(node));
+                }
+            };
+        }
+        return now -> restore(now, before);
+    }
+
+    private static boolean isDown(Cluster cluster, int node) {
+        return cluster.nodes().stream()
+                .anyMatch(each -> each.node() == node && each.state() == NodeStatus.State.DOWN);
+    }
+
+    /// Ends one fault that lasts, and no other.
+    public void end(Fault fault) {
+        Fault end = fault.end();
+        if (end == null) {
+            return;
+        }
+        List<Fault> before = current.faults();
+        List<Fault> others = before.stream().filter(each -> !each.equals(fault)).toList();
+        current.command(
+                now -> restore(now, others),
+                new Undo.Step(describe(end).undone(), now -> restore(now, before)));
+    }
+
+    /// Ends the faults in effect that are not wanted, and applies those wanted that are missing.
+    private static void restore(Session session, List<Fault> wanted) {
+        for (Fault fault : session.cluster().faults()) {
+            Fault end = wanted.contains(fault) ? null : fault.end();
+            // A repair may end several faults: healing a link does.
+            if (end != null && session.cluster().faults().contains(fault)) {
+                session.apply(end);
+            }
+        }
+        List<Fault> left = session.cluster().faults();
+        for (Fault fault : wanted) {
+            if (!left.contains(fault)) {
+                session.apply(fault);
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.vitrine.ui.common;
+
+import static dev.vitrine.text.Texts.say;
+
+import javafx.stage.FileChooser;
+import javafx.stage.FileChooser.ExtensionFilter;
+import javafx.stage.Window;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/// Asks the user to choose a file. On the JavaFX thread.
+public final class FilePrompt {
+    /// Chooses a file.
+    public interface Answer {
+        /// @param fileName suggested name of a file to write; empty for a file to read
+        /// @return null when the user cancels
+        @Nullable Path of(ExtensionFilter kind, String fileName);
+    }
+
+    private static final Pattern ENDING = Pattern.compile("\\.\\p{Alpha}\\p{Alnum}*$");
+
+    private final Supplier<Window> over;
+    private Answer answer = this::ask;
+
+    /// @param over the window that owns the dialog
+    public FilePrompt(Supplier<Window> over) {
+        this.over = over;
+    }
+
+    /// Replaces the dialog, for tests.
+    public void answer(Answer other) {
+        answer = other;
+    }
+
+    /// The file to read; null when the user cancels.
+    public @Nullable Path toRead(ExtensionFilter kind) {
+        return answer.of(kind, "");
+    }
+
+    /// The file to write; null when the user cancels.
+    ///
+    /// @param fileName suggested name
+    public @Nullable Path toWrite(ExtensionFilter kind, String fileName) {
+        return answer.of(kind, fileName);
+    }
+
+    /// On Linux the dialog does not add the ending of the file type. If a file with the ending
+    /// exists, the dialog opens again, so that it asks whether to replace that file.
+    private @Nullable Path ask(ExtensionFilter kind, String fileName) {
+        Path chosen = ask(kind, fileName, null);
+        while (chosen != null && !fileName.isEmpty()) {
+            Path complete = withEnding(chosen, fileName);
+            if (complete.equals(chosen) || !Files.exists(complete)) {
+                return complete;
+            }
+            chosen = ask(kind, String.valueOf(complete.getFileName()), complete.getParent());
+        }
+        return chosen;
+    }
+
+    /// The chosen file with the ending of the suggested name, if it has none.
+    static Path withEnding(Path chosen, String suggested) {
+        String name = String.valueOf(chosen.getFileName());
+        int dot = suggested.lastIndexOf('.');
+        return dot < 0 || ENDING.matcher(name).find()
+                ? chosen
+                : chosen.resolveSibling(name + suggested.substring(dot));
+    }
+
+    /// @param folder where the dialog opens; null for the usual folder
+    private @Nullable Path ask(ExtensionFilter kind, String fileName, @Nullable Path folder) {
+        boolean reads = fileName.isEmpty();
+        FileChooser chooser = new FileChooser();
+        if (folder != null) {
+            chooser.setInitialDirectory(folder.toFile());
+        }
+        chooser.setTitle(say(reads ? "Open: %s" : "Save: %s", say(kind.getDescription())));
+        chooser.getExtensionFilters()
+                .add(new ExtensionFilter(say(kind.getDescription()), kind.getExtensions()));
+        if (!reads) {
+            chooser.setInitialFileName(fileName);
+        }
+        Window window = over.get();
+        File chosen = reads ? chooser.showOpenDialog(window) : chooser.showSaveDialog(window);
+        return chosen == null ? null : chosen.toPath();
+    }
+}

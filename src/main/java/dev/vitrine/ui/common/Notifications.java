@@ -1,0 +1,115 @@
+package dev.vitrine.ui.common;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.ui.theme.Styles;
+
+import javafx.animation.Animation;
+import javafx.animation.PauseTransition;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.util.Duration;
+
+import org.controlsfx.control.NotificationPane;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Short messages below the stage that disappear after some seconds. A new message replaces the
+/// previous one.
+public final class Notifications {
+    private static final Duration TROUBLE_STAYS = Duration.seconds(8);
+    private static final Duration NEWS_STAYS = Duration.seconds(3);
+    private static final Duration REPORT_STAYS = Duration.seconds(12);
+
+    /// One for each node that the messages cover; only one of them is visible.
+    private final List<NotificationPane> panes = new ArrayList<>();
+
+    private final NotificationPane pane;
+    private final PauseTransition stay = new PauseTransition();
+
+    /// The message of a running task; empty for none. Other messages replace it for a moment.
+    private String progress = "";
+
+    /// @param over the node that the messages cover
+    public Notifications(Node over) {
+        pane = cover(over);
+        pane.setId("notices");
+        stay.setOnFinished(event -> showUnderWay());
+    }
+
+    /// Covers a node with the messages.
+    public NotificationPane cover(Node over) {
+        NotificationPane covered = new NotificationPane(over);
+        covered.setShowFromTop(false);
+        panes.add(covered);
+        return covered;
+    }
+
+    /// Shows the progress of a running task until it ends.
+    public void progress(String sentence) {
+        boolean isShown = pane.isShowing() && pane.getText().equals(progress);
+        progress = sentence;
+        if (isShown || stay.getStatus() != Animation.Status.RUNNING) {
+            showUnderWay();
+        }
+    }
+
+    /// The task has ended.
+    public void progressEnded() {
+        progress("");
+    }
+
+    /// The task has failed.
+    public void failed(Exception failure) {
+        progressEnded();
+        error(String.valueOf(failure.getMessage()));
+    }
+
+    private void showUnderWay() {
+        if (progress.isEmpty()) {
+            panes.forEach(NotificationPane::hide);
+        } else {
+            showEverywhere("", progress);
+        }
+    }
+
+    public Node pane() {
+        return pane;
+    }
+
+    public void error(String sentence) {
+        show(say("That did not work:"), sentence, TROUBLE_STAYS);
+    }
+
+    public void info(String sentence) {
+        show("", sentence, NEWS_STAYS);
+    }
+
+    /// A longer message that stays longer.
+    public void report(String sentences) {
+        show("", sentences, REPORT_STAYS);
+    }
+
+    private void showEverywhere(String trouble, String sentence) {
+        for (NotificationPane each : panes) {
+            Label sign = new Label(trouble);
+            sign.getStyleClass().addAll(Styles.STRONG, "v-tone-bad");
+            each.setGraphic(trouble.isEmpty() ? null : sign);
+            each.show(sentence);
+        }
+    }
+
+    /// @param trouble introduces an error; empty for others
+    private void show(String trouble, String sentence, Duration stays) {
+        stay.stop();
+        showEverywhere(trouble, sentence);
+        stay.setDuration(stays);
+        stay.playFromStart();
+    }
+
+    /// The current message; empty for none.
+    public String shown() {
+        return pane.isShowing() ? pane.getText() : "";
+    }
+}

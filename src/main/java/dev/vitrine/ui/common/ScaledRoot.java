@@ -1,0 +1,78 @@
+package dev.vitrine.ui.common;
+
+import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.beans.property.ReadOnlyDoubleWrapper;
+import javafx.geometry.HPos;
+import javafx.geometry.VPos;
+import javafx.scene.layout.Region;
+import javafx.scene.transform.Scale;
+
+/// The window's root. It scales the whole content.
+///
+/// A small window is scaled only as long as its content keeps [#WIDTH_MIN] by [#HEIGHT_MIN] pixels.
+/// For a projector the smallest letter is at least a fiftieth of the window's height.
+public final class ScaledRoot extends Region {
+    /// Minimum size of the content, in its own pixels.
+    public static final double WIDTH_MIN = 960;
+
+    public static final double HEIGHT_MIN = 540;
+
+    /// Height of the smallest letters at 100 %, in pixels.
+    static final double SMALLEST_LETTER = 11;
+
+    /// Height of the smallest letters on a projector, as a share of the window's height.
+    static final double PROJECTOR_SHARE = 1.0 / 50;
+
+    private final Region content;
+    private final Scale scale = new Scale(1, 1);
+    private final ReadOnlyDoubleWrapper factor = new ReadOnlyDoubleWrapper(this, "factor", 1);
+    private double wanted = 1;
+    private double smallest;
+
+    public ScaledRoot(Region content) {
+        this.content = content;
+        getChildren().add(content);
+        content.getTransforms().add(scale);
+    }
+
+    /// @param times 1 for 100 %
+    /// @param smallestLetter the height at 100 % of the smallest letters, if they must be readable
+    ///   from the last row whatever `times` is; otherwise 0
+    void enlarge(double times, double smallestLetter) {
+        wanted = times;
+        smallest = smallestLetter;
+        requestLayout();
+        layoutChildren();
+    }
+
+    /// The current scale.
+    ReadOnlyDoubleProperty factorProperty() {
+        return factor.getReadOnlyProperty();
+    }
+
+    public static double factor(double wanted, double smallest, double width, double height) {
+        double most = Math.max(1, Math.min(width / WIDTH_MIN, height / HEIGHT_MIN));
+        double needed = smallest > 0 ? height * PROJECTOR_SHARE / smallest : 1;
+        return Math.max(Math.min(wanted, most), needed);
+    }
+
+    @Override
+    protected void layoutChildren() {
+        if (getWidth() <= 0 || getHeight() <= 0) {
+            return;
+        }
+        double now = factor(wanted, smallest, getWidth(), getHeight());
+        scale.setX(now);
+        scale.setY(now);
+        factor.set(now);
+        layoutInArea(
+                content,
+                0,
+                0,
+                Math.ceil(getWidth() / now),
+                Math.ceil(getHeight() / now),
+                0,
+                HPos.LEFT,
+                VPos.TOP);
+    }
+}

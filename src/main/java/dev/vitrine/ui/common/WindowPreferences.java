@@ -1,0 +1,363 @@
+package dev.vitrine.ui.common;
+
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.live.OperatingSystem;
+import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.ui.panel.Drawer;
+import dev.vitrine.ui.stage.ZoomLevel;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The window's stored preferences, in a small text file that users can read and delete:
+/// `vitrine/window.properties` in the system's folder for settings. Changes are stored at once. All
+/// methods are for the JavaFX thread.
+public final class WindowPreferences {
+    /// The window's colours.
+    public enum Look {
+        /// As set in the system.
+        SYSTEM,
+        DARK,
+        LIGHT
+    }
+
+    /// What surrounds the stage.
+    public enum Layout {
+        /// One strip with the lesson's text.
+        LESSONS,
+        /// Metrics, inspector and views.
+        EXPLORE
+    }
+
+    /// Whether pictures are animated.
+    public enum Motion {
+        /// As set in the system.
+        SYSTEM,
+        FULL,
+        REDUCED
+    }
+
+    static final double WIDTH = 1_440;
+    static final double HEIGHT = 900;
+    private static final String AUTOMATIC = "auto";
+    private static final Pattern PROGRESS = Pattern.compile("(\\d{1,3})/(\\d{1,3})( done)?");
+
+    private static final Pattern ANSWER = Pattern.compile("answer\\.(.+)\\.(\\d+\\.\\d+)");
+
+    /// The number of a chosen answer has a key of its own, so that older versions read the answer.
+    private static final String CHOICE = "choice.";
+
+    private static final String RIGHT = "right";
+
+    /// Right or wrong, the question, and the answer.
+    private static final int ANSWER_PARTS = 3;
+
+    /// The user's own lessons that are listed.
+    static final int OWN_LESSONS_MAX = 5;
+
+    public static final double SIDE_MIN = 600;
+    private static final double SIDE_MAX = 10_000;
+
+    private final @Nullable PreferencesFile file;
+    private final boolean isFirstVisit;
+    private final Properties kept;
+
+    /// @param file null stores nothing
+    WindowPreferences(@Nullable PreferencesFile file) {
+        this.file = file;
+        isFirstVisit = file == null || !file.exists();
+        kept = file == null ? new Properties() : file.read();
+    }
+
+    public static WindowPreferences ofUser() {
+        return in(folder().resolve("window.properties"));
+    }
+
+    /// Stores the preferences in `file`.
+    public static WindowPreferences in(Path file) {
+        return new WindowPreferences(new PreferencesFile(file));
+    }
+
+    /// Stores nothing.
+    public static WindowPreferences none() {
+        return new WindowPreferences(null);
+    }
+
+    private static Path folder() {
+        Path home = Path.of(System.getProperty("user.home", "."));
+        OperatingSystem system = OperatingSystem.current();
+        Map<String, String> environment = System.getenv();
+        if (system == OperatingSystem.WINDOWS && environment.containsKey("APPDATA")) {
+            return Path.of(environment.get("APPDATA"), "vitrine");
+        }
+        if (system == OperatingSystem.MAC) {
+            return home.resolve("Library/Application Support/vitrine");
+        }
+        String configured = environment.getOrDefault("XDG_CONFIG_HOME", "");
+        return (configured.isBlank() ? home.resolve(".config") : Path.of(configured))
+                .resolve("vitrine");
+    }
+
+    /// Whether there was no file when the window opened.
+    public boolean isFirstVisit() {
+        return isFirstVisit;
+    }
+
+    private void set(String key, String value) {
+        change(key, all -> all.setProperty(key, value));
+    }
+
+    /// @param change is applied here, and later to the file, which another window may have changed
+    private void change(String name, Consumer<Properties> change) {
+        Properties before = (Properties) kept.clone();
+        change.accept(kept);
+        if (file != null && !kept.equals(before)) {
+            file.change(name, change);
+        }
+    }
+
+    public double width() {
+        return number("width", SIDE_MIN, SIDE_MAX, WIDTH);
+    }
+
+    public double height() {
+        return number("height", SIDE_MIN, SIDE_MAX, HEIGHT);
+    }
+
+    private double number(String key, double least, double most, double otherwise) {
+        try {
+            double value = Double.parseDouble(kept.getProperty(key, ""));
+            return value >= least && value <= most ? value : otherwise;
+        } catch (NumberFormatException e) {
+            return otherwise;
+        }
+    }
+
+    /// Empty when nothing valid is stored.
+    private <E extends Enum<E>> Optional<E> choice(String key, E[] values) {
+        String name = kept.getProperty(key, "");
+        return Arrays.stream(values).filter(each -> each.name().equalsIgnoreCase(name)).findFirst();
+    }
+
+    public void size(double width, double height) {
+        set("width", Long.toString(Math.round(width)));
+        set("height", Long.toString(Math.round(height)));
+    }
+
+    Look look() {
+        return choice("theme", Look.values()).orElse(Look.SYSTEM);
+    }
+
+    public void look(Look look) {
+        set("theme", look.name().toLowerCase(Locale.ROOT));
+    }
+
+    Motion motion() {
+        return choice("motion", Motion.values()).orElse(Motion.SYSTEM);
+    }
+
+    public void motion(Motion motion) {
+        set("motion", motion.name().toLowerCase(Locale.ROOT));
+    }
+
+    /// The layout that the window was left in; empty when none was stored.
+    public Optional<Layout> layout() {
+        return choice("layout", Layout.values());
+    }
+
+    public void layout(Layout layout) {
+        set("layout", layout.name().toLowerCase(Locale.ROOT));
+    }
+
+    /// The window's scale, one of [Appearance#PERCENTS].
+    int percent() {
+        double kept = number("percent", 0, SIDE_MAX, 100);
+        return Appearance.PERCENTS.contains((int) kept) ? (int) kept : 100;
+    }
+
+    public void percent(int percent) {
+        set("percent", Integer.toString(percent));
+    }
+
+    /// The open tab below the stage.
+    public String tab() {
+        return kept.getProperty("lens", Drawer.STORY);
+    }
+
+    public void tab(String id) {
+        set("lens", id);
+    }
+
+    /// The stage's zoom level; null fits it to the window.
+    public @Nullable ZoomLevel level() {
+        return choice("zoom", ZoomLevel.values()).orElse(null);
+    }
+
+    public void level(@Nullable ZoomLevel level) {
+        set("zoom", level == null ? AUTOMATIC : level.name().toLowerCase(Locale.ROOT));
+    }
+
+    /// The height that the user chose; zero for none.
+    public double drawerHeight() {
+        return number("drawer", 0, SIDE_MAX, 0);
+    }
+
+    public void drawerHeight(double height) {
+        set("drawer", Long.toString(Math.round(height)));
+    }
+
+    /// The user's progress in a lesson.
+    ///
+    /// @param lesson its id, or the path of the user's own file
+    public Progress progress(String lesson) {
+        return progress(kept, lesson);
+    }
+
+    private static Progress progress(Properties all, String lesson) {
+        Matcher found = PROGRESS.matcher(all.getProperty("lesson." + lesson, ""));
+        return found.matches()
+                ? new Progress(
+                        Integer.parseInt(found.group(1)),
+                        Integer.parseInt(found.group(2)),
+                        found.group(3) != null)
+                : Progress.NONE;
+    }
+
+    /// Adds progress. What was reached before, also in another window, remains.
+    public void progress(String lesson, Progress progress) {
+        String key = "lesson." + lesson;
+        change(
+                key,
+                all -> {
+                    Progress best = progress(all, lesson).and(progress);
+                    all.setProperty(
+                            key,
+                            best.chapter() + "/" + best.chapters() + (best.done() ? " done" : ""));
+                });
+    }
+
+    /// What the user predicted in all lessons.
+    public List<AnswerSheet.Entry> answers() {
+        List<AnswerSheet.Entry> found = new ArrayList<>();
+        for (String key : new TreeSet<>(kept.stringPropertyNames())) {
+            Matcher place = ANSWER.matcher(key);
+            String[] parts = kept.getProperty(key).split("\t", ANSWER_PARTS);
+            if (place.matches() && parts.length == ANSWER_PARTS) {
+                found.add(
+                        new AnswerSheet.Entry(
+                                place.group(1),
+                                place.group(2),
+                                parts[1],
+                                parts[2],
+                                (int)
+                                        number(
+                                                CHOICE + key,
+                                                1,
+                                                Integer.MAX_VALUE,
+                                                AnswerSheet.Entry.NO_CHOICE),
+                                parts[0].equals(RIGHT)));
+            }
+        }
+        return found;
+    }
+
+    /// Keeps the first answer to each question: later the user knows the right one.
+    public void answer(AnswerSheet.Entry answer) {
+        String key = "answer." + answer.lesson() + "." + answer.step();
+        String value =
+                String.join(
+                        "\t",
+                        answer.isRight() ? RIGHT : "wrong",
+                        answer.question().replace('\t', ' '),
+                        answer.answer());
+        change(
+                key,
+                all -> {
+                    if (all.putIfAbsent(key, value) != null) {
+                        return;
+                    }
+                    if (answer.hasChoice()) {
+                        all.setProperty(CHOICE + key, Integer.toString(answer.choice()));
+                    } else {
+                        all.remove(CHOICE + key);
+                    }
+                });
+    }
+
+    /// Deletes all answers, for another student.
+    public void forgetAnswers() {
+        change(
+                "answers",
+                all ->
+                        all.stringPropertyNames().stream()
+                                .filter(key ->
+                                        ANSWER.matcher(key).matches() || key.startsWith(CHOICE))
+                                .forEach(all::remove));
+    }
+
+    /// The user's own lessons, last opened first.
+    public List<Path> ownLessons() {
+        return ownLessons(kept);
+    }
+
+    private static List<Path> ownLessons(Properties all) {
+        List<Path> found = new ArrayList<>();
+        for (int i = 0; i < OWN_LESSONS_MAX; i++) {
+            String path = all.getProperty("own-lesson-" + i, "");
+            if (!path.isEmpty()) {
+                found.add(Path.of(path));
+            }
+        }
+        return found;
+    }
+
+    /// Adds an opened lesson. The one that was not opened for the longest time may be removed.
+    public void ownLesson(Path opened) {
+        change(
+                "own-lesson " + opened,
+                all -> {
+                    List<Path> lessons = ownLessons(all);
+                    lessons.remove(opened);
+                    lessons.addFirst(opened);
+                    for (int i = 0; i < Math.min(lessons.size(), OWN_LESSONS_MAX); i++) {
+                        all.setProperty("own-lesson-" + i, lessons.get(i).toString());
+                    }
+                });
+    }
+
+    /// The lessons' language; empty when none was chosen.
+    public Optional<String> language() {
+        return Optional.ofNullable(kept.getProperty("language"));
+    }
+
+    public void language(String language) {
+        set("language", language);
+    }
+
+    public boolean isOpen(String panel) {
+        return !kept.getProperty(panel, "open").equals("folded");
+    }
+
+    public void open(String panel, boolean open) {
+        set(panel, open ? "open" : "folded");
+    }
+
+    /// Writes changes that are not in the file yet, before the process ends.
+    public void save() {
+        if (file != null) {
+            file.save();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Lesson.Chapter;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.challenge.ChallengeSettings;
+import dev.vitrine.lesson.file.PanelText;
+import dev.vitrine.lesson.player.Audience;
+import dev.vitrine.lesson.player.ForwardingAudience;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.model.ChallengeModel;
+import dev.vitrine.ui.model.ChallengeModel.State;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.run.Session;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+
+/// A challenge in the window. Waits until the student wants the test, and shows what the test
+/// finds.
+final class ChallengePlay extends ForwardingAudience {
+    private final LessonPlay lesson;
+    private final Session session;
+    private final LessonModel model;
+    private final ChallengeModel challenge;
+    private final Map<String, String> before;
+    private final BlockingQueue<Boolean> test = new ArrayBlockingQueue<>(1);
+
+    /// Null before the student may change something.
+    private volatile @Nullable ChallengeSettings settings;
+
+    /// @param lesson shows what is not special to challenges
+    /// @param before the values that the student has chosen in an earlier attempt, by
+    ///   [ChangeableSetting#key]
+    ChallengePlay(
+            LessonPlay lesson, Session session, LessonModel model, Map<String, String> before) {
+        this.lesson = lesson;
+        this.session = session;
+        this.model = model;
+        this.challenge = model.challenge();
+        this.before = before;
+    }
+
+    @Override
+    public Audience next() {
+        return lesson;
+    }
+
+    // ---- the student, on the JavaFX thread ------------------------------------------------------
+
+    /// Starts the test.
+    void test() {
+        if (challenge.stateProperty().get() == State.CHANGING) {
+            challenge.beginTest();
+            test.offer(true);
+        }
+    }
+
+    /// The values that the settings have now, by [ChangeableSetting#key].
+    Map<String, String> values() {
+        ChallengeSettings known = settings;
+        return known == null ? Map.of() : known.values(session.player().now());
+    }
+
+    // ---- commands, on their thread -------------------------------------------------------------
+
+    /// Gives a setting another value.
+    void change(ChangeableSetting setting, String value) {
+        ChallengeSettings known = settings;
+        if (known != null) {
+            for (Action action : known.actions(setting, value, session.player().now())) {
+                session.change(action);
+            }
+        }
+    }
+
+    // ---- the player, on its thread --------------------------------------------------------------
+
+    @Override
+    public Map<String, String> awaitChanges(Challenge of, ChallengeSettings may)
+            throws InterruptedException {
+        settings = may;
+        for (ChangeableSetting each : of.mayChange()) {
+            String value = before.get(each.key());
+            if (value != null) {
+                change(each, value);
+            }
+        }
+        lesson.show(() -> {
+            Map<String, String> values = values();
+            challenge.valuesProperty().set(values.isEmpty() ? before : values);
+            challenge.stateProperty().set(State.CHANGING);
+        });
+        test.take();
+        return Map.of();
+    }
+
+    @Override
+    public void onTest(Map<String, String> values) {
+        lesson.show(() -> challenge.valuesProperty().set(values));
+    }
+
+    @Override
+    public void onChapter(int number, Chapter chapter) {}
+
+    @Override
+    public void onStep(String number, Step step) {}
+
+    @Override
+    public void awaitShow() {}
+
+    @Override
+    public void awaitContinue() {}
+
+    /// The picture is late. It must not show an event after its sentence.
+    @Override
+    public void onNarration(String words) {
+        lesson.awaitPicture();
+        lesson.show(() -> challenge.eventProperty().set(words));
+    }
+
+    @Override
+    public void onAction(String words) {}
+
+    @Override
+    public void onWait(String words) {}
+
+    @Override
+    public void onStandstill() {
+        String waits = texts().say(PanelText.WAITING_FOR, texts().say(PanelText.TIME_TO_GO_ON));
+        lesson.show(() -> challenge.eventProperty().set(waits));
+    }
+
+    /// Nothing is repaired: what the student has changed is what the test is about.
+    @Override
+    public boolean awaitRepair(String missing, List<Action> repairs) {
+        return false;
+    }
+
+    @Override
+    public void onFact(FactResult result) {
+        lesson.awaitPicture();
+        lesson.show(() -> challenge.show(result));
+    }
+
+    @Override
+    public void onExplanation(String words) {}
+
+    @Override
+    public void onStepDone(String number, Step step, Snapshot snapshot) {}
+
+    @Override
+    public void onEnd(Outcome outcome) {
+        lesson.show(() -> {
+            challenge.eventProperty().set("");
+            if (!outcome.broken().isEmpty()) {
+                challenge.eventProperty().set(texts().say(PanelText.NO_RESULT, outcome.broken()));
+                challenge.stateProperty().set(State.BROKEN);
+            } else if (outcome.passed()) {
+                challenge.stateProperty().set(State.PASSED);
+                model.finish();
+            } else {
+                challenge.stateProperty().set(State.FAILED);
+            }
+        });
+    }
+}

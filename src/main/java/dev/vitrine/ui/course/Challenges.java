@@ -1,0 +1,96 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.model.ChallengeModel;
+import dev.vitrine.ui.model.ChallengeModel.State;
+import dev.vitrine.ui.model.Futures;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.RunFiles;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Runs what the student does in a challenge. All methods are for the JavaFX thread.
+public final class Challenges {
+    private final Sessions sessions;
+    private final ChallengeModel model;
+    private final CurrentSession current;
+    private final Notifications notifications;
+    private final RunFiles files;
+
+    public Challenges(
+            Sessions sessions,
+            LessonModel lesson,
+            CurrentSession current,
+            Notifications notifications,
+            RunFiles files) {
+        this.sessions = sessions;
+        this.model = lesson.challenge();
+        this.current = current;
+        this.notifications = notifications;
+        this.files = files;
+    }
+
+    /// Gives a setting another value. If that is not possible, shows why, and the old value.
+    public void change(ChangeableSetting setting, String value) {
+        ChallengePlay play = sessions.challenge();
+        if (play == null) {
+            return;
+        }
+        Map<String, String> before = model.valuesProperty().get();
+        Futures.whenDone(
+                current.attempt(now -> play.change(setting, value)),
+                (done, failure) -> {
+                    if (play != sessions.challenge()) {
+                        return;
+                    }
+                    if (failure == null) {
+                        model.setValue(setting.key(), value);
+                    } else {
+                        notifications.error(String.valueOf(failure.getMessage()));
+                        model.valuesProperty().set(Map.of());
+                        model.valuesProperty().set(before);
+                    }
+                });
+    }
+
+    /// Shows the values that were changed with the usual buttons of the window.
+    public void refresh() {
+        ChallengePlay play = sessions.challenge();
+        if (play != null && model.stateProperty().get() == State.CHANGING) {
+            model.valuesProperty().set(play.values());
+        }
+    }
+
+    public void runTest() {
+        ChallengePlay play = sessions.challenge();
+        if (play != null) {
+            play.test();
+        }
+    }
+
+    /// Starts another cluster with the settings that the student has chosen.
+    public void tryAgain() {
+        Lesson lesson = model.lessonProperty().get();
+        if (lesson != null) {
+            sessions.playChallenge(lesson, model.valuesProperty().get());
+        }
+    }
+
+    /// Saves the run of a solved challenge. Its title says what was solved, and how.
+    public void saveRun() {
+        Lesson lesson = model.lessonProperty().get();
+        if (lesson != null) {
+            String values =
+                    model.valuesProperty().get().entrySet().stream()
+                            .map(each -> each.getKey() + " = " + each.getValue())
+                            .collect(Collectors.joining("; "));
+            files.save(say("Solved: %s (%s)", lesson.title(), values));
+        }
+    }
+}

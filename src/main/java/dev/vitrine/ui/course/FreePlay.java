@@ -1,0 +1,46 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.player.Audience;
+import dev.vitrine.lesson.replay.SessionReplay;
+import dev.vitrine.projection.snapshot.Snapshot;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Free play: a lesson without steps, or the replay of a fork. Then the user continues. Called on
+/// the player's thread.
+final class FreePlay implements Audience {
+    private final @Nullable SessionReplay replay;
+    private final Consumer<List<String>> arrived;
+    private final List<String> differences = new ArrayList<>();
+
+    /// @param replay null for a new cluster
+    /// @param arrived called when the user can continue, with a sentence for each difference from
+    ///   the original run
+    FreePlay(@Nullable SessionReplay replay, Consumer<List<String>> arrived) {
+        this.replay = replay;
+        this.arrived = arrived;
+    }
+
+    @Override
+    public void onStepDone(String number, Step step, Snapshot snapshot) {
+        if (replay != null && replay.isLast(number)) {
+            differences.addAll(replay.differences(snapshot));
+        }
+    }
+
+    @Override
+    public void onEnd(Outcome outcome) {
+        if (!outcome.broken().isEmpty()) {
+            differences.addFirst(say("The run stopped early: %s.", outcome.broken()));
+        }
+        arrived.accept(List.copyOf(differences));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.ZoomLevel;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Shows what a step of a lesson points at: selection, zoom level, tab, highlights. The user can
+/// change all of it until the next step. On the JavaFX thread.
+public final class LessonFocus {
+    private final WindowModel model;
+    private final StageLayout layout;
+    private final DrawingView stage;
+    private final Consumer<String> tabs;
+
+    /// The user's zoom level before the lesson changed it. It is restored after the lesson.
+    private @Nullable ZoomLevel before;
+
+    /// The zoom level that the lesson chose last; null when it chose none.
+    private @Nullable ZoomLevel chosen;
+
+    /// @param tabs opens a tab below the stage by its id
+    public LessonFocus(
+            WindowModel model, StageLayout layout, DrawingView stage, Consumer<String> tabs) {
+        this.model = model;
+        this.layout = layout;
+        this.stage = stage;
+        this.tabs = tabs;
+    }
+
+    void follow(ViewDirective.Resolved aim) {
+        if (aim.selected() != null) {
+            model.selectionProperty().set(aim.selected());
+        }
+        if (!aim.zoom().isEmpty()) {
+            if (chosen == null) {
+                before = layout.chosen();
+            }
+            chosen = level(aim.zoom());
+            layout.choose(chosen);
+        }
+        if (!aim.tab().isEmpty()) {
+            tabs.accept(aim.tab());
+        }
+        stage.pointOut(aim.highlighted());
+    }
+
+    private static ZoomLevel level(String zoom) {
+        for (ZoomLevel level : ZoomLevel.values()) {
+            if (level.id().equals(zoom)) {
+                return level;
+            }
+        }
+        throw new IllegalArgumentException("unknown zoom level: " + zoom);
+    }
+
+    /// The lesson has ended. Removes its highlights and restores the zoom level.
+    void reset() {
+        if (chosen != null && layout.chosen() == chosen) {
+            layout.choose(before);
+        }
+        chosen = null;
+        stage.pointOut(List.of());
+    }
+}

@@ -1,0 +1,359 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.Links;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.player.Turn;
+import dev.vitrine.projection.cause.ShortCause;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.draw.DrawingAction;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.lesson.LessonView;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.panel.LessonList;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.stage.ReceivedRecords;
+import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.RecordFlow;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.view.View;
+import dev.vitrine.ui.view.groups.GroupComparison;
+
+import javafx.beans.Observable;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.scene.Node;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// Switches between the lesson view and the window with all panels, over the same cluster, and
+/// connects the lesson view's stage. On the JavaFX thread.
+public final class LessonLayout {
+    /// The view of one group. If a step names several, they are compared instead.
+    private static final String GROUPS = "groups";
+
+    private final LessonModel model;
+    private final Node explore;
+    private final StageLayout layout = new StageLayout();
+    private final DrawingView stage = new DrawingView(layout);
+    private final Map<String, View> pictures = new TreeMap<>();
+    private final GroupComparison comparison = new GroupComparison();
+    private final LessonView view;
+    private final CurrentSession current;
+    private final Consumer<DrawingAction> brokers;
+    private final BooleanProperty shown = new SimpleBooleanProperty(this, "shown");
+    private final LatestCause cause = new LatestCause();
+    private final BooleanProperty frozen = new SimpleBooleanProperty(this, "frozen");
+    private WelcomeAnswer welcome = new WelcomeAnswer();
+    private final FontMeasure measure = new FontMeasure();
+    private @Nullable LessonPacing pacing;
+
+    /// The faults that held frames when the time last stood still.
+    private Links holds = Links.CLEAR;
+
+    /// How long the picture has stood still so far, and since which frame it does now.
+    private long stoodMs;
+
+    private long frozenAtMs;
+
+    private long pulseMs;
+
+    /// The pulse's time without the times in which the picture stood still.
+    private long frameMs;
+
+    private Snapshot snapshot = Snapshot.EMPTY;
+    private long nowMs;
+
+    /// @param contents the records in the logs
+    /// @param explore the window with all panels
+    /// @param actions what the student can do beside the stage
+    /// @param brokers carries out a button on a broker's card
+    /// @param pictures the views that a step can show beside the stage
+    /// @param lessons the list of all lessons
+    /// @param glossary opens beside the stage
+    /// @param covered covers a node with the window's messages
+    public LessonLayout(
+            LessonModel model,
+            RecordContents contents,
+            Node explore,
+            LessonView.Actions actions,
+            CurrentSession current,
+            Consumer<DrawingAction> brokers,
+            List<View> pictures,
+            LessonList lessons,
+            GlossaryPanel glossary,
+            UnaryOperator<Node> covered) {
+        this.model = model;
+        this.explore = explore;
+        this.current = current;
+        layout.setContents(contents);
+        this.brokers = brokers;
+        pictures.forEach(each -> this.pictures.put(each.id(), each));
+        layout.setReceived(current::received);
+        stage.setId("lesson-stage");
+        stage.setOnAction(this::act);
+        stage.setOnPick(this::pick);
+        view = new LessonView(model, actions, stage, lessons, glossary, covered);
+        view.setVisible(false);
+        view.managedProperty().bind(view.visibleProperty());
+        explore.managedProperty().bind(explore.visibleProperty());
+        for (Observable each :
+                List.of(model.termsProperty(), model.turnProperty(), model.phrasesProperty())) {
+            each.addListener(changed -> showOptions());
+        }
+        showOptions();
+        // While the student reads the next sentence, what happened before is no news.
+        model.narrationProperty().subscribe(words -> cause.forget());
+        model.promptProperty()
+                .subscribe(prompt -> {
+                    if (prompt == Prompt.SHOW || prompt == Prompt.TURN) {
+                        cause.forget();
+                    }
+                });
+        model.phaseProperty()
+                .subscribe(phase -> {
+                    if (phase != Phase.RUNNING) {
+                        stage.pointOut(List.of());
+                    }
+                });
+        shown.subscribe(this::change);
+        frozen.addListener((of, before, now) -> freeze(now));
+    }
+
+    /// Lets the stage read records from elsewhere than the window's cluster.
+    public void setRecords(RecordContents contents, ReceivedRecords received) {
+        layout.setContents(contents);
+        layout.setReceived(received);
+    }
+
+    public LessonView view() {
+        return view;
+    }
+
+    public DrawingView stage() {
+        return stage;
+    }
+
+    /// Whether the lesson view is shown; otherwise all panels are.
+    public BooleanProperty shownProperty() {
+        return shown;
+    }
+
+    public boolean isShown() {
+        return shown.get();
+    }
+
+    /// Whether the cluster and its picture stand still, whatever the lesson does.
+    public BooleanProperty frozenProperty() {
+        return frozen;
+    }
+
+    private void freeze(boolean now) {
+        if (now) {
+            frozenAtMs = pulseMs;
+        } else {
+            stoodMs += pulseMs - frozenAtMs;
+        }
+        if (pacing != null) {
+            pacing.setFrozen(now);
+        }
+    }
+
+    private void change(boolean now) {
+        view.setVisible(now);
+        explore.setVisible(!now);
+        if (pacing != null) {
+            pacing.setShown(now);
+        }
+        if (now) {
+            flow().reset();
+            show(snapshot, nowMs);
+            view.focusText();
+        }
+    }
+
+    public void toggleLessons() {
+        view.showLessons(!view.showsLessons());
+    }
+
+    /// Delays the picture.
+    public RecordFlow flow() {
+        return layout.flow();
+    }
+
+    /// Another cluster is shown.
+    ///
+    /// @return keeps its time and the student at one pace
+    LessonPacing begin(Session session) {
+        frozen.set(false);
+        welcome = new WelcomeAnswer();
+        view.selectInPicture(null);
+        LessonPacing begun = new LessonPacing(session.cluster().clock(), flow());
+        begun.setShown(isShown());
+        pacing = begun;
+        flow().reset();
+        return begun;
+    }
+
+    private void showOptions() {
+        Set<Term> known = model.termsProperty().get();
+        Turn turn = model.turnProperty().get();
+        layout.setOptions(
+                new StageOptions(
+                        true,
+                        known == null ? EnumSet.allOf(Term.class) : known,
+                        turn == null ? List.of() : turn.due(),
+                        model.phrasesProperty().get(),
+                        holds));
+        stage.redraw();
+    }
+
+    /// Shows what a step points at.
+    public void follow(ViewDirective.Resolved aim) {
+        List<Subject> things = new ArrayList<>(aim.highlighted());
+        if (aim.selected() != null) {
+            things.add(aim.selected());
+            view.selectInPicture(aim.selected());
+            // A group that the lesson asks about is shown in full, also in the next steps.
+            stage.selectionProperty()
+                    .set(aim.selected() instanceof Subject.OfGroup ? aim.selected() : null);
+        }
+        List<String> groups = groups(things);
+        boolean compares = aim.tab().equals(GROUPS) && groups.size() > 1;
+        comparison.compare(groups);
+        stage.pointOut(compares && aim.selected() != null ? List.of(aim.selected()) : things);
+        view.showPicture(compares ? comparison : pictures.get(aim.tab()), compares);
+    }
+
+    private static List<String> groups(List<Subject> things) {
+        return things.stream()
+                .map(thing -> thing instanceof Subject.OfGroup(String group) ? group : "")
+                .filter(group -> !group.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    public void show(Snapshot next, long atMs) {
+        snapshot = next;
+        nowMs = atMs;
+        answerWelcome(next);
+        if (isShown()) {
+            view.setRoom((width, height) -> layout.showsRecords(next, width, height, measure));
+            showHolds(next);
+            stage.show(next, atMs);
+            view.show(next, atMs);
+            cause.take(next, model.phrasesProperty().get(), model.termsProperty().get(), frameMs);
+        }
+    }
+
+    private void answerWelcome(Snapshot now) {
+        // The lesson is null while its cluster starts.
+        if (model.welcomeProperty().get() == null
+                || model.lessonProperty().get() == null
+                || model.phaseProperty().get() != Phase.RUNNING) {
+            return;
+        }
+        welcome.take(now)
+                .ifPresent(answer -> {
+                    model.narrationProperty().set(answer.brokers());
+                    model.explanationProperty().set(answer.orders());
+                });
+    }
+
+    private void showHolds(Snapshot next) {
+        if (next.traffic().paused()) {
+            Links now = Links.CLEAR;
+            for (Fault fault : current.faults()) {
+                if (fault instanceof Fault.Hold hold) {
+                    now = now.with(hold);
+                }
+            }
+            if (!now.equals(holds)) {
+                holds = now;
+                showOptions();
+            }
+        }
+    }
+
+    /// The number of the change that the stage explains.
+    public Optional<Long> cause() {
+        return Optional.ofNullable(cause.shown(frameMs)).map(ShortCause.Sentence::seq);
+    }
+
+    /// @param atMs the pulse's time
+    public void frame(long atMs) {
+        pulseMs = atMs;
+        frameMs = (frozen.get() ? frozenAtMs : atMs) - stoodMs;
+        if (isShown()) {
+            ShortCause.Sentence said = cause.shown(frameMs);
+            // The sentence would cover the buttons.
+            view.showCause(said == null || layout.hasButtonsBelow() ? "" : said.text());
+            if (said != null) {
+                model.causeProperty().set(said.text());
+            }
+            stage.frame(frameMs);
+            view.frame(frameMs);
+            if (pacing != null) {
+                pacing.frame(snapshot, frameMs);
+            }
+        }
+    }
+
+    public void dress(Appearance.Style style) {
+        stage.setTheme(style.theme());
+        stage.setTravelMs(style.still() ? 0 : DrawingView.TRAVEL_MS);
+        view.dress(style.theme(), style.factor());
+    }
+
+    /// Plays at half speed: the cluster and the picture.
+    public void setHalfSpeed(boolean chosen) {
+        flow().setSlowdown(chosen ? 2 : 1);
+        current.command(now -> now.cluster().clock().setSlowdown(chosen ? 2 : 1));
+    }
+
+    // ---- what the student does on the stage ----------------------------------------------------
+
+    private void act(DrawingAction action) {
+        frozen.set(false);
+        LessonPacing time = pacing;
+        if (time != null) {
+            time.act();
+        }
+        Turn turn = model.turnProperty().get();
+        if (action.verb() != DrawingAction.Verb.TURN) {
+            brokers.accept(action);
+        } else if (time != null && turn != null && action.node() < turn.actions().size()) {
+            Action wanted = turn.actions().get(action.node());
+            current.command(now -> time.during(() -> now.perform(wanted)));
+        }
+    }
+
+    /// A click selects the answer if it is one.
+    private void pick(Subject thing) {
+        Question asked = model.questionProperty().get();
+        if (asked != null && asked.waits()) {
+            asked.answerBy(thing).ifPresent(model::choose);
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.live.DilatableClock;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.ui.stage.RecordFlow;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Lets the cluster and the student keep pace with each other. While a lesson waits for the
+/// student, the cluster's time stands still. When the student does something, time goes on until
+/// the effect can be seen.
+///
+/// ```text
+/// running ── the lesson waits ──► standing still ── the student acts ──► running until quiet ──┐
+///    ▲              ▲                     │                                                    │
+///    └── the lesson goes on ──────────────┘                     ▲────────────────────────────┘
+/// ```
+///
+/// Only for the lesson view. With all panels open, the user controls the time. Thread-safe.
+final class LessonPacing implements LessonPlay.Pacing {
+    /// How long the picture may need to show what has happened, in real time.
+    private static final long PICTURE_MS_MAX = 8_000;
+
+    /// How long time goes on after the student did something, in the cluster's time.
+    private static final long EFFECT_MS_MIN = 1_500;
+
+    private static final long EFFECT_MS_MAX = 15_000;
+
+    /// Frames until the window has read the newest events.
+    private static final int FRAMES_TO_READ = 3;
+
+    private final DilatableClock clock;
+    private final RecordFlow flow;
+
+    /// Whether the lesson view is shown; guarded by this object, like all fields below.
+    private boolean isShown;
+
+    /// Whether the lesson waits for the student, and the cluster should stand still.
+    private boolean waits;
+
+    /// Whether the speaker of a lecture has stopped the time.
+    private boolean isFrozen;
+
+    /// Whether this object has paused the time.
+    private boolean isPaused;
+
+    /// When the student last did something, in the cluster's time.
+    private long actedAtMs = Long.MIN_VALUE / 2;
+
+    /// The student's actions that have begun and not ended.
+    private int runningActions;
+
+    /// Completes when the picture shows everything up to [#pictureAtMs].
+    private @Nullable CompletableFuture<Void> picture;
+
+    private int framesToRead;
+    private long pictureAtMs;
+
+    /// @param clock the cluster's
+    /// @param flow delays the picture
+    LessonPacing(DilatableClock clock, RecordFlow flow) {
+        this.clock = clock;
+        this.flow = flow;
+    }
+
+    @Override
+    public void awaitPicture() throws InterruptedException {
+        CompletableFuture<Void> shown = new CompletableFuture<>();
+        synchronized (this) {
+            if (!isShown) {
+                return;
+            }
+            picture = shown;
+            framesToRead = FRAMES_TO_READ;
+        }
+        try {
+            shown.get(PICTURE_MS_MAX, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            // The picture is late on a busy machine. The lesson does not wait for it any longer.
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a picture does not fail", e);
+        }
+    }
+
+    @Override
+    public synchronized void beginWait(boolean runsOn) {
+        waits = !runsOn;
+        actedAtMs = Long.MIN_VALUE / 2;
+        pauseOrResume(true);
+    }
+
+    @Override
+    public synchronized void endWait() {
+        waits = false;
+        pauseOrResume(true);
+    }
+
+    @Override
+    public void followNextRecord() {
+        flow.followNextRecord();
+    }
+
+    /// The student does something on the stage: time goes on until its effect can be seen.
+    synchronized void act() {
+        if (waits) {
+            actedAtMs = clock.nowMs();
+            pauseOrResume(false);
+        }
+    }
+
+    /// Runs an action of the student on the caller's thread. Time goes on until it is done, also if
+    /// the cluster seems quiet in between: a new setting restarts one broker after the other.
+    void during(Runnable action) {
+        countActions(1);
+        try {
+            action.run();
+        } finally {
+            countActions(-1);
+        }
+    }
+
+    private synchronized void countActions(int change) {
+        runningActions += change;
+        act();
+    }
+
+    /// @param frozen whether time stands still, whatever the lesson does
+    synchronized void setFrozen(boolean frozen) {
+        isFrozen = frozen;
+        pauseOrResume(true);
+    }
+
+    /// @param shown whether the lesson view is shown
+    synchronized void setShown(boolean shown) {
+        isShown = shown;
+        if (!shown && picture != null) {
+            picture.complete(null);
+        }
+        pauseOrResume(true);
+    }
+
+    /// A frame of the window.
+    ///
+    /// @param frameMs the pulse's time
+    synchronized void frame(Snapshot now, long frameMs) {
+        CompletableFuture<Void> awaited = picture;
+        if (awaited != null) {
+            if (framesToRead > 0 && --framesToRead == 0) {
+                pictureAtMs = flow.settledAtMs();
+            }
+            if (framesToRead == 0 && frameMs >= pictureAtMs) {
+                picture = null;
+                awaited.complete(null);
+            }
+        }
+        if (waits && !isPaused) {
+            pauseOrResume(isQuiet(now));
+        }
+    }
+
+    private void pauseOrResume(boolean isQuiet) {
+        long sinceMs = clock.nowMs() - actedAtMs;
+        boolean isOver = sinceMs >= EFFECT_MS_MAX || (isQuiet && sinceMs >= EFFECT_MS_MIN);
+        boolean pauses = isFrozen || (isShown && waits && isOver && runningActions == 0);
+        if (pauses && !isPaused && !clock.isPaused()) {
+            isPaused = true;
+            clock.pause();
+        } else if (!pauses && isPaused) {
+            isPaused = false;
+            clock.resume();
+        }
+    }
+
+    /// Whether the cluster has reacted to everything: no dead leader, no fenced broker, no
+    /// rebalance.
+    private static boolean isQuiet(Snapshot now) {
+        for (NodeView node : now.nodes()) {
+            if (node.isUp() && node.broker() && node.fenced()) {
+                return false;
+            }
+        }
+        for (PartitionView partition : now.partitions()) {
+            NodeView leader = now.node(partition.leader());
+            if (leader != null && !leader.isUp()) {
+                return false;
+            }
+        }
+        for (GroupView group : now.groups()) {
+            boolean someGone =
+                    group.members().stream()
+                            .map(member -> now.client(member.clientId()))
+                            .anyMatch(LessonPacing::isGone);
+            if (group.state().isRebalancing() || someGone) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isGone(@Nullable ClientView client) {
+        return client != null && !client.isHere();
+    }
+}

@@ -1,0 +1,596 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Chapter;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.PanelText;
+import dev.vitrine.lesson.file.PanelTexts;
+import dev.vitrine.lesson.player.Audience;
+import dev.vitrine.lesson.player.Turn;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.model.Futures;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Check;
+import dev.vitrine.ui.model.LessonModel.Choice;
+import dev.vitrine.ui.model.LessonModel.Ending;
+import dev.vitrine.ui.model.LessonModel.Missed;
+import dev.vitrine.ui.model.LessonModel.Prompt;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// A lesson in the window. Passes the player's events to the model and the student's input to the
+/// player.
+public final class LessonPlay implements Audience {
+    private static final Logger LOG = LoggerFactory.getLogger(LessonPlay.class);
+
+    private final Lesson lesson;
+    private final LessonModel lessonModel;
+    private final Supplier<Snapshot> cluster;
+    private final Executor window;
+    private final Consumer<ViewDirective.Resolved> pointer;
+    private final Pacing pacing;
+    private final BlockingQueue<Boolean> steps = new ArrayBlockingQueue<>(1);
+    private final BlockingQueue<OptionalLong> answers = new ArrayBlockingQueue<>(1);
+
+    /// The facts of this step. Only used on the player's thread.
+    private List<String> facts = List.of();
+
+    /// Whether the cluster continues while this step waits. Only used on the player's thread.
+    private boolean runsOn;
+
+    /// Whether this step's explanation has values of the cluster, and time stops after the step.
+    /// Only used on the player's thread.
+    private boolean explainsWithValues;
+
+    /// Such an explanation, until time stops; otherwise empty. Only used on the player's thread.
+    private String explanationToCome = "";
+
+    /// The lesson that teaches the answer to this step's question. Only used on the player's
+    /// thread.
+    private String repeat = "";
+
+    /// Whether the cluster has its topics and clients. Only used on the player's thread.
+    private boolean isReady;
+
+    /// Completes when the lesson should do the rest of the student's turn.
+    private volatile CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
+
+    /// Whether this step's question has an answer. In a lecture the class may give none. Only used
+    /// on the player's thread.
+    private boolean isAnswered = true;
+
+    /// The questions so far, with their answers, and the terms of this lesson. Only used on the
+    /// player's thread.
+    private final List<Answered> results = new ArrayList<>();
+
+    /// What the steps so far propose to try.
+    private final List<String> variations = new ArrayList<>();
+
+    private final Set<Term> introduced = new LinkedHashSet<>();
+
+    /// Whether the window has left this lesson: later events are ignored. Only used on the JavaFX
+    /// thread.
+    private boolean left;
+
+    /// @param repeat the id of the lesson that teaches the answer; empty for none
+    private record Answered(AnswerResult result, String repeat) {}
+
+    /// Lets the cluster's time and the picture keep pace with the student. Called on the player's
+    /// thread.
+    public interface Pacing {
+        /// Returns when the picture shows everything that has happened so far.
+        void awaitPicture() throws InterruptedException;
+
+        /// The lesson waits for the student.
+        ///
+        /// @param runsOn whether the cluster continues meanwhile
+        void beginWait(boolean runsOn);
+
+        void endWait();
+
+        /// The next record is followed slowly.
+        void followNextRecord();
+
+        /// The cluster never waits.
+        Pacing NONE =
+                new Pacing() {
+                    @Override
+                    public void awaitPicture() {}
+
+                    @Override
+                    public void beginWait(boolean runsOn) {}
+
+                    @Override
+                    public void endWait() {}
+
+                    @Override
+                    public void followNextRecord() {}
+                };
+    }
+
+    /// @param cluster gives the state that is shown
+    /// @param window runs tasks on the JavaFX thread
+    /// @param pointer shows there what a step points at
+    public LessonPlay(
+            Lesson lesson,
+            LessonModel lessonModel,
+            Supplier<Snapshot> cluster,
+            Executor window,
+            Consumer<ViewDirective.Resolved> pointer,
+            Pacing pacing) {
+        this.pacing = pacing;
+        this.lesson = lesson;
+        this.lessonModel = lessonModel;
+        this.cluster = cluster;
+        this.window = window;
+        this.pointer = pointer;
+        lessonModel.begin(lesson);
+    }
+
+    /// The player failed with an internal error.
+    void fail(Throwable fault) {
+        show(() ->
+                lessonModel.fail(
+                        say("The lesson stopped with an internal error: %s", fault.getMessage())));
+    }
+
+    /// Changes the models, unless the window has left this lesson. Any thread may call.
+    public void show(Runnable change) {
+        window.execute(() -> {
+            if (!left) {
+                change.run();
+            }
+        });
+    }
+
+    // ---- the student, on the JavaFX thread ------------------------------------------------------
+
+    /// The main button was pressed.
+    public void continueLesson() {
+        Long selected = lessonModel.selectedProperty().get();
+        switch (lessonModel.promptProperty().get()) {
+            case NONE -> {
+                if (selected != null) {
+                    answer(selected);
+                } else {
+                    endVote();
+                }
+            }
+            case TURN -> {
+                lessonModel.promptProperty().set(Prompt.NONE);
+                turn.complete(null);
+            }
+            case SHOW, REPAIR, CONTINUE -> {
+                lessonModel.promptProperty().set(Prompt.NONE);
+                steps.offer(true);
+            }
+        }
+    }
+
+    void answer(long answer) {
+        LessonModel.Question asked = lessonModel.questionProperty().get();
+        if (asked != null && asked.waits()) {
+            lessonModel.selectedProperty().set(null);
+            lessonModel.questionProperty().set(asked.answer(answer));
+            answers.offer(OptionalLong.of(answer));
+        }
+    }
+
+    /// A lecture goes on, also if nobody has voted.
+    private void endVote() {
+        LessonModel.Question asked = lessonModel.questionProperty().get();
+        if (asked != null && asked.waits() && asked.votes() != null) {
+            LessonModel.Question ended = asked.endVote();
+            lessonModel.questionProperty().set(ended);
+            Long given = ended.given();
+            answers.offer(given == null ? OptionalLong.empty() : OptionalLong.of(given));
+        }
+    }
+
+    /// The selected item may be the answer.
+    void picked(Subject thing) {
+        LessonModel.Question asked = lessonModel.questionProperty().get();
+        if (asked != null && asked.waits()) {
+            asked.answerBy(thing).ifPresent(this::answer);
+        }
+    }
+
+    /// Shows that the steps before this one are being replayed. The student knows their terms.
+    ///
+    /// @param first the first step that the student sees
+    void catchUp(StepPosition first) {
+        lessonModel.enterStep(lessonModel.say(PanelText.CATCHING_UP, first.chapter()), List.of());
+        first.before(lesson).forEach(step -> introduced.addAll(step.guidance().introduces()));
+        learn(introduced);
+    }
+
+    /// The stage shows the labels of these terms from now on.
+    private void learn(Collection<Term> terms) {
+        Set<Term> known = lessonModel.termsProperty().get();
+        if (known != null) {
+            Set<Term> more = new LinkedHashSet<>(known);
+            more.addAll(terms);
+            lessonModel.termsProperty().set(more);
+        }
+    }
+
+    /// The window leaves this lesson: later events are ignored.
+    void leave() {
+        left = true;
+    }
+
+    // ---- the player, on its thread --------------------------------------------------------------
+
+    @Override
+    public boolean isPerson() {
+        return true;
+    }
+
+    @Override
+    public PanelTexts texts() {
+        return lessonModel.phrasesProperty().get();
+    }
+
+    @Override
+    public void onChapter(int number, Chapter chapter) {
+        show(() -> lessonModel.enterChapter(number - 1));
+    }
+
+    @Override
+    public void onStep(String number, Step step) {
+        facts = step.expectations().stream().map(Expectation::text).toList();
+        boolean asks = step.question() != null;
+        List<String> shown = asks ? List.of() : facts;
+        runsOn = step.guidance().running();
+        repeat = step.guidance().repeat();
+        introduced.addAll(step.guidance().introduces());
+        int place = Integer.parseInt(number.substring(number.indexOf('.') + 1));
+        int chapter = Integer.parseInt(number.substring(0, number.indexOf('.')));
+        Step written = lesson.chapters().get(chapter - 1).steps().get(place - 1);
+        explainsWithValues = !runsOn && written.explanation().contains("{");
+        explanationToCome = "";
+        pacing.followNextRecord();
+        show(() -> {
+            lessonModel.enterStep("", shown);
+            lessonModel.stepProperty().set(place);
+            lessonModel.notesProperty().set(step.guidance().notes());
+            learn(step.guidance().introduces());
+        });
+    }
+
+    @Override
+    public void onNarration(String words) {
+        show(() -> lessonModel.narrationProperty().set(words));
+    }
+
+    @Override
+    public void onLook(ViewDirective.Resolved aim) {
+        show(() -> pointer.accept(aim));
+    }
+
+    /// An action ends the previous wait.
+    @Override
+    public void onAction(String text) {
+        show(() -> lessonModel.waitsForProperty().set(""));
+    }
+
+    @Override
+    public void onWait(String text) {
+        show(() -> lessonModel.waitsForProperty().set(text));
+    }
+
+    @Override
+    public void onStandstill() {
+        show(() -> lessonModel.waitsForProperty().set(lessonModel.say(PanelText.TIME_TO_GO_ON)));
+    }
+
+    @Override
+    public OptionalLong awaitAnswer(Question question) throws InterruptedException {
+        show(() -> ask(question));
+        pacing.beginWait(runsOn);
+        OptionalLong answer = answers.take();
+        isAnswered = answer.isPresent();
+        pacing.endWait();
+        // The facts are shown after the answer, because they would reveal it.
+        List<String> shown = facts;
+        show(() -> lessonModel.setFacts(shown));
+        return answer;
+    }
+
+    /// Shows a question with its answers. On the JavaFX thread.
+    public void ask(Question question) {
+        switch (question) {
+            case Question.OfChoice(String text, List<Question.Choice> offered) -> {
+                List<Choice> choices = new ArrayList<>();
+                for (int place = 0; place < offered.size(); place++) {
+                    Question.Choice choice = offered.get(place);
+                    choices.add(new Choice(choice.text(), place, choice.thing()));
+                }
+                lessonModel.ask(LessonModel.Question.of(text, choices));
+            }
+            case Question.OfNumber(String text, var _) ->
+                    lessonModel.ask(LessonModel.Question.of(text, List.of()));
+            case Question.OfBroker(String text, var _) -> {
+                List<Choice> brokers =
+                        cluster.get().nodes().stream()
+                                .filter(NodeView::broker)
+                                .map(NodeView::id)
+                                .map(this::broker)
+                                .toList();
+                lessonModel.ask(LessonModel.Question.of(text, brokers));
+            }
+        }
+    }
+
+    private Choice broker(int id) {
+        return new Choice(lessonModel.say(PanelText.BROKER, id), id, new Subject.OfNode(id));
+    }
+
+    // ---- the student's turn, on the player's thread ---------------------------------------------
+
+    @Override
+    public void awaitShow() throws InterruptedException {
+        awaitButton(Prompt.SHOW);
+    }
+
+    private void awaitButton(Prompt prompt) throws InterruptedException {
+        steps.clear();
+        show(() -> {
+            lessonModel.waitsForProperty().set("");
+            lessonModel.promptProperty().set(prompt);
+        });
+        pacing.beginWait(runsOn);
+        steps.take();
+        pacing.endWait();
+    }
+
+    @Override
+    public CompletableFuture<Void> onTurn(Turn its) {
+        CompletableFuture<Void> rest = new CompletableFuture<>();
+        Futures.onSuccess(rest, _ -> pacing.endWait());
+        turn = rest;
+        show(() -> {
+            lessonModel.waitsForProperty().set("");
+            lessonModel.turnProperty().set(its);
+            lessonModel.promptProperty().set(Prompt.TURN);
+        });
+        pacing.beginWait(runsOn);
+        return rest;
+    }
+
+    @Override
+    public void onTurnProgress(List<Action> open) {
+        if (open.isEmpty()) {
+            pacing.endWait();
+        }
+        show(() -> {
+            Turn now = lessonModel.turnProperty().get();
+            if (open.isEmpty()) {
+                lessonModel.turnProperty().set(null);
+                lessonModel.promptProperty().set(Prompt.NONE);
+            } else if (now != null) {
+                lessonModel.turnProperty().set(new Turn(now.text(), open));
+            }
+        });
+    }
+
+    @Override
+    public boolean awaitRepair(String missing, List<Action> repairs) throws InterruptedException {
+        show(() -> lessonModel.missingProperty().set(missing));
+        awaitButton(Prompt.REPAIR);
+        show(() -> lessonModel.missingProperty().set(""));
+        return true;
+    }
+
+    /// Waits for the picture, so that it shows the result before the text explains it.
+    void awaitPicture() {
+        try {
+            pacing.awaitPicture();
+        } catch (InterruptedException e) {
+            // The next wait of the player ends the lesson.
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void onVerdict(AnswerResult verdict) {
+        awaitPicture();
+        if (isAnswered) {
+            results.add(new Answered(verdict, repeat));
+        }
+        show(() -> {
+            LessonModel.Question asked = lessonModel.questionProperty().get();
+            if (asked == null || asked.votes() == null) {
+                keep(verdict);
+            }
+            if (asked != null) {
+                String text =
+                        verdict.question() instanceof Question.OfBroker
+                                ? lessonModel.say(PanelText.BROKER, verdict.right())
+                                : verdict.text();
+                lessonModel.questionProperty().set(asked.reveal(verdict.right(), text));
+            }
+        });
+    }
+
+    @Override
+    public void onPreview(Expectation fact, boolean holds) {
+        show(() -> lessonModel.preview(fact.text(), holds));
+    }
+
+    @Override
+    public void onFact(FactResult result) {
+        LessonModel.Verdict verdict =
+                result.holds() ? LessonModel.Verdict.HOLDS : LessonModel.Verdict.FAILS;
+        show(() ->
+                lessonModel.showResult(new Check(result.fact().text(), verdict, result.found())));
+    }
+
+    @Override
+    public void onExplanation(String text) {
+        if (explainsWithValues) {
+            explanationToCome = text;
+        } else {
+            explain(text);
+        }
+    }
+
+    /// Shows an explanation as soon as the picture has caught up.
+    public void explain(String text) {
+        awaitPicture();
+        show(() -> lessonModel.explanationProperty().set(text));
+    }
+
+    @Override
+    public void onStepDone(String number, Step step, Snapshot snapshot) {
+        if (!step.variation().isEmpty()) {
+            variations.add(step.variation());
+        }
+        show(() -> lessonModel.variationProperty().set(step.variation()));
+    }
+
+    @Override
+    public void awaitContinue() throws InterruptedException {
+        if (explanationToCome.isEmpty()) {
+            pacing.awaitPicture();
+        } else {
+            // Otherwise the cluster would go on, and the picture would show other values.
+            pacing.beginWait(runsOn);
+            explain(explanationToCome);
+        }
+        awaitButton(Prompt.CONTINUE);
+    }
+
+    @Override
+    public void onReady() {
+        isReady = true;
+    }
+
+    @Override
+    public void onEnd(Outcome outcome) {
+        if (!isReady && !outcome.broken().isEmpty()) {
+            LOG.warn("\"{}\" did not start: {}", lesson.title(), outcome.broken());
+            show(() ->
+                    lessonModel.fail(say("The cluster did not start: %s", outcome.broken() + ".")));
+            return;
+        }
+        show(() -> {
+            if (outcome.broken().isEmpty()) {
+                lessonModel.finish();
+                lessonModel.endingProperty().set(ending());
+                lessonModel.enterStep(ending(outcome), List.of());
+                lessonModel.explanationProperty().set(allVariations());
+            } else {
+                lessonModel.fail(lessonModel.say(PanelText.BROKEN_OFF, outcome.broken()));
+            }
+        });
+    }
+
+    /// What the student has achieved.
+    private Ending ending() {
+        List<Missed> missed =
+                results.stream()
+                        .filter(each -> !isRight(each.result()))
+                        .map(each -> missed(each.result(), each.repeat()))
+                        .toList();
+        return new Ending(
+                results.size() - missed.size(),
+                results.size(),
+                missed,
+                introduced.stream().map(lessonModel.glossaryProperty().get()::name).toList(),
+                variations);
+    }
+
+    /// Keeps what the student predicted, for the teacher.
+    private void keep(AnswerResult result) {
+        if (result.given().isPresent()) {
+            String step =
+                    lessonModel.chapterProperty().get() + "." + lessonModel.stepProperty().get();
+            lessonModel
+                    .answerProperty()
+                    .set(
+                            new AnswerSheet.Entry(
+                                    lesson.id(),
+                                    step,
+                                    result.question().text(),
+                                    given(result),
+                                    choice(result.question(), result.given().getAsLong()),
+                                    isRight(result)));
+        }
+    }
+
+    private static int choice(Question question, long given) {
+        return switch (question) {
+            case Question.OfChoice _ -> (int) given + 1;
+            case Question.OfBroker _ -> (int) given;
+            case Question.OfNumber _ -> AnswerSheet.Entry.NO_CHOICE;
+        };
+    }
+
+    private Missed missed(AnswerResult result, String lesson) {
+        return new Missed(result.question().text(), given(result), result.text(), lesson);
+    }
+
+    private static boolean isRight(AnswerResult result) {
+        return result.given().isPresent() && result.given().getAsLong() == result.right();
+    }
+
+    /// The student's answer as text; empty for none.
+    private String given(AnswerResult result) {
+        if (result.given().isEmpty()) {
+            return "";
+        }
+        long given = result.given().getAsLong();
+        return switch (result.question()) {
+            case Question.OfChoice(String _, var choices) -> choices.get((int) given).text();
+            case Question.OfBroker _ -> lessonModel.say(PanelText.BROKER, given);
+            case Question.OfNumber _ -> Long.toString(given);
+        };
+    }
+
+    /// What the student can change and try again.
+    private String allVariations() {
+        return variations.stream()
+                .map(text -> lessonModel.say(PanelText.TRY_THIS) + ": " + text)
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private String ending(Outcome outcome) {
+        int facts = outcome.facts().size();
+        int wrong = outcome.wrong().size();
+        if (wrong > 0) {
+            return lessonModel.say(PanelText.SOME_FAILED, wrong, facts);
+        }
+        return facts == 1
+                ? lessonModel.say(PanelText.FACT_HELD_AT_END)
+                : lessonModel.say(PanelText.ALL_HELD, facts);
+    }
+}

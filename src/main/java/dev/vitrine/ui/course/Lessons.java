@@ -1,0 +1,481 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.Course;
+import dev.vitrine.lesson.file.Glossary;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.file.PanelText;
+import dev.vitrine.lesson.file.PanelTexts;
+import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.text.Texts;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.model.Catalogue;
+import dev.vitrine.ui.model.Catalogue.Entry;
+import dev.vitrine.ui.model.Catalogue.Part;
+import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.model.LessonModel.Welcome;
+import dev.vitrine.ui.panel.LessonPanel;
+
+import javafx.application.Platform;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// The lessons in the window: the list, their language, the user's progress, and the current
+/// lesson. All methods are for the JavaFX thread.
+public final class Lessons implements LessonPanel.Actions {
+    private final WindowPreferences preferences;
+    private final LessonModel model;
+    private final Sessions sessions;
+    private final Commands commands;
+    private final Notifications notifications;
+    private final Runnable started;
+    private final Runnable left;
+    private final ReadOnlyObjectWrapper<@Nullable Catalogue> catalogue =
+            new ReadOnlyObjectWrapper<>(this, "catalogue");
+    private final ObjectProperty<@Nullable Path> chosen =
+            new SimpleObjectProperty<>(this, "chosen");
+    private LessonLibrary library;
+    private Consumer<UnaryOperator<String>> renewed = text -> {};
+
+    /// The lesson panel's texts, in the lessons' language.
+    private PanelTexts text = PanelTexts.ENGLISH;
+
+    /// The current lesson; null in free play.
+    private @Nullable Path playing;
+
+    /// The lesson that started last, and the first step that the user sees.
+    private @Nullable Lesson played;
+
+    private StepPosition begun = StepPosition.FIRST;
+
+    /// The student's answers since the lesson last started. The last page counts these.
+    private final List<AnswerSheet.Entry> answersOfRun = new ArrayList<>();
+
+    /// Counts how often the list was read, to ignore results that arrive late.
+    private int readings;
+
+    /// @param started is called when a lesson starts
+    /// @param left is called when the user leaves the lesson for free play
+    public Lessons(
+            LessonLibrary library,
+            WindowPreferences preferences,
+            LessonModel model,
+            Sessions sessions,
+            Commands commands,
+            Notifications notifications,
+            Runnable started,
+            Runnable left) {
+        this.library = library;
+        this.preferences = preferences;
+        this.model = model;
+        this.sessions = sessions;
+        this.commands = commands;
+        this.notifications = notifications;
+        this.started = started;
+        this.left = left;
+        model.chapterProperty().subscribe(this::keepProgress);
+        model.phaseProperty().subscribe(this::keepProgress);
+        model.answerProperty()
+                .subscribe(answer -> {
+                    if (answer != null) {
+                        preferences.answer(answer);
+                        answersOfRun.add(answer);
+                    }
+                });
+    }
+
+    /// Null until the files are read.
+    public ReadOnlyObjectProperty<@Nullable Catalogue> catalogueProperty() {
+        return catalogue.getReadOnlyProperty();
+    }
+
+    /// The expanded lesson of the list; null for the next one to do.
+    public ObjectProperty<@Nullable Path> chosenProperty() {
+        return chosen;
+    }
+
+    public void begin() {
+        loadPanelTexts();
+        list();
+    }
+
+    /// Drops a list that is still being read: JavaFX cannot style the nodes of a closed window.
+    public void close() {
+        readings++;
+    }
+
+    public LessonLibrary library() {
+        return library;
+    }
+
+    /// @param renewed receives what [Texts#use] returns when the language of the window changes
+    public void onLanguage(Consumer<UnaryOperator<String>> renewed) {
+        this.renewed = renewed;
+    }
+
+    /// Changes the language of the window and of the lessons that start from now on.
+    public void setLanguage(String language) {
+        library = library.in(language);
+        preferences.language(language);
+        loadPanelTexts();
+        list();
+    }
+
+    /// Loads the panel's texts in the lessons' language. If that file is invalid, shows the error
+    /// and uses English.
+    private void loadPanelTexts() {
+        Map<String, String> sentences = Map.of();
+        try {
+            text = library.phrases();
+            sentences = library.sentences();
+        } catch (LessonFileException e) {
+            text = PanelTexts.ENGLISH;
+            notifications.error(String.valueOf(e.getMessage()));
+        }
+        model.phrasesProperty().set(text);
+        renewed.accept(Texts.use(library.language(), text.translations(), sentences));
+        readGlossary();
+    }
+
+    /// Reads the terms in the background, because the first sentence can be read without them.
+    private void readGlossary() {
+        LessonLibrary from = library;
+        commands.ask(
+                from::glossary,
+                found -> {
+                    if (from == library) {
+                        model.glossaryProperty().set(found);
+                    }
+                });
+    }
+
+    // ---- the list ------------------------------------------------------------------------------
+
+    /// Reads the list of lessons.
+    public void list() {
+        LessonLibrary from = library;
+        PanelTexts texts = text;
+        List<Path> own = preferences.ownLessons();
+        int mine = ++readings;
+        commands.ask(
+                () -> read(from, texts, own),
+                found -> {
+                    if (mine == readings) {
+                        show(found);
+                    }
+                });
+    }
+
+    /// @param found without the user's progress
+    public void show(Catalogue found) {
+        Catalogue all = found;
+        for (Part part : found.parts()) {
+            for (Entry id : part.lessons()) {
+                Progress kept = preferences.progress(name(id.file()));
+                all = all.with(id.file(), kept.and(id.progress()));
+            }
+        }
+        catalogue.set(all);
+        showWelcome(model.welcomeProperty().get() != null);
+    }
+
+    /// The key of a lesson in the preferences.
+    private String name(Path file) {
+        return library.has(file) ? Catalogue.idOf(file) : file.toString();
+    }
+
+    /// Runs in the background.
+    private Catalogue read(LessonLibrary from, PanelTexts texts, List<Path> own) {
+        Glossary terms = glossary(from);
+        Map<String, Entry> left = new LinkedHashMap<>();
+        from.files().forEach(file -> left.put(Catalogue.idOf(file), entry(from, terms, file)));
+        List<Part> parts = new ArrayList<>();
+        for (Course.Part part : course(from)) {
+            List<Entry> lessons =
+                    part.lessons().stream().map(left::remove).filter(Objects::nonNull).toList();
+            add(parts, part.title(), part.about(), lessons);
+        }
+        add(parts, texts.say(PanelText.MORE_LESSONS), "", List.copyOf(left.values()));
+        List<Path> there = own.stream().filter(Files::isRegularFile).toList();
+        add(
+                parts,
+                texts.say(PanelText.YOUR_OWN),
+                "",
+                there.stream().map(file -> entry(from, terms, file)).toList());
+        return new Catalogue(parts);
+    }
+
+    /// [#readGlossary] shows an error in its files.
+    private static Glossary glossary(LessonLibrary from) {
+        try {
+            return from.glossary();
+        } catch (LessonFileException e) {
+            return Glossary.NONE;
+        }
+    }
+
+    /// If the course file is invalid, its error is shown and the lessons are listed without parts.
+    private List<Course.Part> course(LessonLibrary from) {
+        try {
+            return from.course().parts();
+        } catch (LessonFileException e) {
+            String trouble = String.valueOf(e.getMessage());
+            Platform.runLater(() -> notifications.error(trouble));
+            return List.of();
+        }
+    }
+
+    private static void add(List<Part> parts, String title, String about, List<Entry> lessons) {
+        if (!lessons.isEmpty()) {
+            parts.add(new Part(title, about, lessons));
+        }
+    }
+
+    private static Entry entry(LessonLibrary library, Glossary terms, Path file) {
+        try {
+            Lesson read = library.read(file);
+            return new Entry(
+                    file,
+                    read.title(),
+                    read.summary(),
+                    read.level(),
+                    read.minutes(),
+                    read.tags(),
+                    names(read.introduces(), terms),
+                    terms.mentions(read).stream().map(Term::word).toList(),
+                    new Progress(0, read.chapters().size(), false),
+                    "");
+        } catch (LessonFileException e) {
+            return new Entry(
+                    file,
+                    String.valueOf(file.getFileName()),
+                    "",
+                    "",
+                    0,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Progress.NONE,
+                    String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// In English and in the lesson's language.
+    private static List<String> names(List<Term> introduced, Glossary terms) {
+        return introduced.stream()
+                .flatMap(term -> Stream.of(term.word(), terms.name(term)))
+                .distinct()
+                .toList();
+    }
+
+    private void keepProgress() {
+        int chapter = model.chapterProperty().get();
+        boolean done = model.phaseProperty().get() == Phase.FINISHED;
+        Path file = playing;
+        if (file == null || (chapter == 0 && !done)) {
+            return;
+        }
+        Progress now =
+                preferences
+                        .progress(name(file))
+                        .and(new Progress(chapter, model.chapters().size(), done));
+        preferences.progress(name(file), now);
+        Catalogue all = catalogue.get();
+        if (all != null) {
+            catalogue.set(all.with(file, now));
+        }
+        model.nextProperty().set(done ? next().map(Entry::title).orElse("") : "");
+    }
+
+    private Optional<Entry> next() {
+        Catalogue all = catalogue.get();
+        return all == null || playing == null ? Optional.empty() : all.after(playing);
+    }
+
+    // ---- answers -------------------------------------------------------------------------------
+
+    /// The first answer to each question of all lessons.
+    public List<AnswerSheet.Entry> firstAnswers() {
+        return preferences.answers();
+    }
+
+    /// Deletes the stored answers, because another student uses the computer.
+    ///
+    /// @param keepsRun whether the answers since the lesson last started are the new student's
+    public void forgetAnswers(boolean keepsRun) {
+        preferences.forgetAnswers();
+        if (keepsRun) {
+            answersOfRun.forEach(preferences::answer);
+        }
+    }
+
+    // ---- playing -------------------------------------------------------------------------------
+
+    /// Adds the user's own file to the list, also if it is invalid.
+    void open(Path file) {
+        Path whole = file.toAbsolutePath().normalize();
+        if (!library.has(whole)) {
+            preferences.ownLesson(whole);
+        }
+        chosen.set(whole);
+        list();
+    }
+
+    /// Reads the file again, so that authors see their changes.
+    ///
+    /// @return false when the file is invalid; then the error is shown
+    public boolean start(Path id, int chapter) {
+        return start(id, chapter, 1);
+    }
+
+    private boolean start(Path id, int chapter, int step) {
+        try {
+            Lesson lesson = library.open(id);
+            sessions.askBeforeEnd(() -> play(id, lesson, chapter, step));
+            return true;
+        } catch (LessonFileException e) {
+            notifications.error(String.valueOf(e.getMessage()));
+            list();
+            return false;
+        }
+    }
+
+    private void play(Path id, Lesson lesson, int chapter, int step) {
+        model.phrasesProperty().set(text);
+        playing = id;
+        answersOfRun.clear();
+        // The same answer as before is a new answer, too.
+        model.answerProperty().set(null);
+        showWelcome(false);
+        started.run();
+        played = lesson;
+        begun = new StepPosition(Math.min(chapter, lesson.chapters().size()), step);
+        sessions.play(lesson, begun.chapter(), begun.step());
+    }
+
+    /// Replays the lesson up to a step, both from 1. The first screen starts again.
+    public void goTo(int chapter, int step) {
+        if (playing != null) {
+            start(playing, chapter, step);
+        } else if (model.welcomeProperty().get() != null) {
+            sessions.askBeforeEnd(this::welcome);
+        }
+    }
+
+    /// Goes one step back, from the end to the last step. While earlier steps are still replayed,
+    /// it goes one step further back.
+    public void goBack() {
+        Lesson lesson = played;
+        if (lesson != null) {
+            StepPosition previous = position(lesson).previous(lesson);
+            goTo(previous.chapter(), previous.step());
+        }
+    }
+
+    private StepPosition position(Lesson lesson) {
+        if (model.phaseProperty().get() == Phase.FINISHED) {
+            return StepPosition.endOf(lesson);
+        }
+        int step = model.stepProperty().get();
+        return step == 0 ? begun : new StepPosition(model.chapterProperty().get(), step);
+    }
+
+    @Override
+    public void goTo(int chapter) {
+        goTo(chapter, 1);
+    }
+
+    /// Shows the first screen: a running cluster, one thing to press, and the way to the lessons.
+    ///
+    /// @return false if there is none
+    public boolean welcome() {
+        Path file = library.welcome().orElse(null);
+        if (file == null) {
+            return false;
+        }
+        try {
+            Lesson lesson = library.read(file);
+            playing = null;
+            model.phrasesProperty().set(text);
+            showWelcome(true);
+            sessions.playWelcome(lesson);
+            return true;
+        } catch (LessonFileException e) {
+            notifications.error(String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
+
+    /// @param isShown whether it is shown after this call
+    private void showWelcome(boolean isShown) {
+        Catalogue all = catalogue.get();
+        Entry next = all == null ? null : all.next().orElse(null);
+        model.welcomeProperty()
+                .set(
+                        isShown
+                                ? new Welcome(
+                                        preferences.isFirstVisit(),
+                                        next == null ? "" : next.title(),
+                                        next == null ? 0 : next.minutes(),
+                                        all == null ? 0 : all.size())
+                                : null);
+    }
+
+    @Override
+    public void continueLesson() {
+        if (model.welcomeProperty().get() == null) {
+            sessions.continueLesson();
+            return;
+        }
+        Catalogue all = catalogue.get();
+        if (all != null) {
+            all.next()
+                    .ifPresent(next -> start(next.file(), Math.max(1, next.progress().chapter())));
+        }
+    }
+
+    @Override
+    public void startNext() {
+        next().ifPresent(id -> start(id.file(), 1));
+    }
+
+    @Override
+    public void answer(long answer) {
+        sessions.answer(answer);
+    }
+
+    @Override
+    public void leave() {
+        sessions.askBeforeEnd(this::playFreely);
+    }
+
+    private void playFreely() {
+        left.run();
+        playing = null;
+        showWelcome(false);
+        model.phrasesProperty().set(text);
+        sessions.playFreely();
+    }
+}

@@ -1,0 +1,16 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.TimingPreset;
+
+import java.util.function.Supplier;
+
+/// Where the window says what is running.
+public interface RunTitle {
+    /// @param where gives the title outside lessons, such as `Free play`
+    void breadcrumb(Supplier<String> where);
+
+    void breadcrumbOfLesson(String title);
+
+    /// Shows the timings in use.
+    void timings(TimingPreset used);
+}

@@ -1,0 +1,522 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.player.Audience;
+import dev.vitrine.lesson.player.StepSkip;
+import dev.vitrine.lesson.replay.ReplayAudience;
+import dev.vitrine.lesson.replay.SessionReplay;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.run.Branch;
+import dev.vitrine.ui.run.Branch.Origin;
+import dev.vitrine.ui.run.Branch.Script;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.OwnChanges;
+import dev.vitrine.ui.run.Pulse;
+import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.run.SessionSwitch;
+import dev.vitrine.ui.run.TimeTravel;
+
+import javafx.application.Platform;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Starts and replaces the running cluster: for free play, a lesson or a fork. There is one at a
+/// time.
+///
+/// ```text
+/// starting ──► a session for free play ⇄ a session for a lesson ──► closed
+///                        └──► a run from a file ◄──┘
+/// ```
+public final class Sessions {
+    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+
+    /// Differences between a fork and its original run that are listed.
+    private static final int DIFFERENCES_SHOWN = 4;
+
+    private final StartOptions options;
+    private final WindowModel model;
+    private final LessonModel lessonModel;
+    private final RunTitle bar;
+    private final Notifications notifications;
+    private final Commands commands;
+    private final CurrentSession current;
+    private final Pulse pulse;
+    private final TimeTravel travel;
+    private final LessonFocus focus;
+    private final SessionSwitch sessionSwitch = new SessionSwitch();
+
+    /// The current lesson; null in free play.
+    private @Nullable LessonPlay play;
+
+    /// The current challenge; null for none.
+    private @Nullable ChallengePlay challenge;
+
+    private @Nullable LessonLayout lessonLayout;
+
+    /// Null while no cluster runs, and for one whose data is kept.
+    private @Nullable OwnChanges changes;
+
+    private Consumer<Runnable> discardQuestion = Runnable::run;
+    private TimingPreset freePlay = TimingPreset.CLASSROOM;
+
+    public Sessions(
+            StartOptions options,
+            WindowModel model,
+            LessonModel lessonModel,
+            RunTitle bar,
+            Notifications notifications,
+            Commands commands,
+            CurrentSession current,
+            Pulse pulse,
+            TimeTravel travel,
+            DrawingView stage,
+            LessonFocus focus) {
+        this.options = options;
+        this.model = model;
+        this.lessonModel = lessonModel;
+        this.bar = bar;
+        this.notifications = notifications;
+        this.commands = commands;
+        this.current = current;
+        this.pulse = pulse;
+        this.travel = travel;
+        this.focus = focus;
+        stage.setOnPick(this::picked);
+    }
+
+    /// @param lessonLayout shows lessons
+    public void setLessonLayout(LessonLayout lessonLayout) {
+        this.lessonLayout = lessonLayout;
+        lessonLayout
+                .shownProperty()
+                .subscribe(isShown -> {
+                    if (changes != null) {
+                        changes.setExploring(!isShown);
+                    }
+                });
+    }
+
+    /// @param question asks the user, and runs its argument if the user agrees
+    public void setDiscardQuestion(Consumer<Runnable> question) {
+        discardQuestion = question;
+    }
+
+    /// Runs something that ends the running cluster. Asks first if the user's own work would be
+    /// deleted with it.
+    public void askBeforeEnd(Runnable ending) {
+        boolean hasWork =
+                changes != null
+                        && (changes.exist()
+                                || travel.branches().running().origin() != null
+                                || pulse.now().topics().stream()
+                                        .anyMatch(Snapshot.TopicView::isFedFromOutside));
+        if (hasWork) {
+            discardQuestion.accept(ending);
+        } else {
+            ending.run();
+        }
+    }
+
+    /// Ends the running cluster and shows a run from a file.
+    public void show(Recording run) {
+        int none = leave();
+        notifications.progressEnded();
+        lessonModel.leave();
+        pulse.detach();
+        model.begin(Map.of());
+        travel.show(run);
+        bar.breadcrumb(() ->
+                run.title().isEmpty() ? say("Recorded run") : say("Recorded run: %s", run.title()));
+        commands.run(() -> sessionSwitch.end(none));
+    }
+
+    /// Ends the running cluster and starts one for free play with other timings.
+    public void playFreely(TimingPreset with) {
+        freePlay = with;
+        playFreely();
+    }
+
+    /// Ends the running cluster and starts one for free play.
+    public void playFreely() {
+        lessonModel.leave();
+        Path data = options.data();
+        bar.breadcrumb(() -> data == null ? say("Free play") : say("Cluster in %s", data));
+        replace(
+                Session.freePlay(options.brokers()),
+                freePlay,
+                null,
+                data,
+                started -> started.play(new FreePlay(null, this::showErrors), this::failed));
+    }
+
+    private void failed(Throwable fault) {
+        Platform.runLater(notifications::progressEnded);
+        showErrors(
+                List.of(say("The cluster stopped with an internal error: %s", fault.getMessage())));
+    }
+
+    private void showErrors(List<String> troubles) {
+        if (!troubles.isEmpty()) {
+            Platform.runLater(() -> notifications.error(String.join(" ", troubles)));
+        }
+    }
+
+    /// Plays a lesson.
+    ///
+    /// @param chapter the chapter of the first step for the student, from 1; earlier steps are
+    ///   replayed without questions
+    /// @param step its number in the chapter, from 1
+    void play(Lesson lesson, int chapter, int step) {
+        if (lesson.isChallenge()) {
+            playChallenge(lesson, Map.of());
+            return;
+        }
+        lessonModel.challenge().leave();
+        TimingPreset timings = timingsOf(lesson);
+        bar.breadcrumbOfLesson(lesson.title());
+        playLesson(
+                lesson,
+                timings,
+                null,
+                (started, begun) ->
+                        chapter == 1 && step == 1
+                                ? begun
+                                : shortcut(started, begun, chapter, step));
+    }
+
+    /// Plays the first screen.
+    void playWelcome(Lesson lesson) {
+        lessonModel.challenge().leave();
+        bar.breadcrumbOfLesson(lesson.title());
+        playLesson(lesson, timingsOf(lesson), null, (_, begun) -> new WelcomePlay(begun));
+    }
+
+    /// Starts a challenge.
+    ///
+    /// @param values the settings that the student has chosen in an earlier attempt; empty for a
+    ///   fresh start
+    void playChallenge(Lesson lesson, Map<String, String> values) {
+        bar.breadcrumbOfLesson(lesson.title());
+        lessonModel.challenge().begin(lesson, !values.isEmpty());
+        playLesson(
+                lesson,
+                timingsOf(lesson),
+                null,
+                (started, begun) -> {
+                    ChallengePlay begins = new ChallengePlay(begun, started, lessonModel, values);
+                    challenge = begins;
+                    return begins;
+                });
+    }
+
+    /// Null for none, or while its cluster starts.
+    @Nullable ChallengePlay challenge() {
+        return challenge;
+    }
+
+    private TimingPreset timingsOf(Lesson lesson) {
+        return options.timings() == null ? lesson.timings() : options.timings();
+    }
+
+    private static Audience shortcut(Session started, LessonPlay begun, int chapter, int step) {
+        started.setReplaying(true);
+        begun.catchUp(new StepPosition(chapter, step));
+        return new StepSkip(begun, chapter, step, () -> started.setReplaying(false));
+    }
+
+    /// @param audience creates the receiver of the player's events
+    private void playLesson(
+            Lesson lesson,
+            TimingPreset timings,
+            @Nullable Origin origin,
+            BiFunction<Session, LessonPlay, Audience> audience) {
+        lessonModel.begin(lesson.title(), lesson.watchFor(), List.of());
+        replace(
+                lesson,
+                timings,
+                origin,
+                null,
+                started -> {
+                    if (origin == null) {
+                        started.cluster().clock().setSlowdown(options.slowdown());
+                    }
+                    LessonLayout shows = Objects.requireNonNull(lessonLayout);
+                    LessonPlay begun =
+                            new LessonPlay(
+                                    lesson,
+                                    lessonModel,
+                                    model::snapshot,
+                                    Platform::runLater,
+                                    aim -> {
+                                        focus.follow(aim);
+                                        shows.follow(aim);
+                                    },
+                                    shows.begin(started));
+                    play = begun;
+                    started.play(
+                            audience.apply(started, begun),
+                            fault -> {
+                                Platform.runLater(notifications::progressEnded);
+                                begun.fail(fault);
+                            });
+                });
+    }
+
+    // ---- forks ---------------------------------------------------------------------------------
+
+    /// Forks the run at the shown moment: a new cluster replays the actions up to there, then the
+    /// user continues. The original run is kept.
+    public void fork() {
+        Branch from = travel.branches().shown();
+        Script script = from.script();
+        if (!travel.isPast()) {
+            notifications.info(
+                    say(
+                            "Go to an earlier moment first. A fork starts at the moment that is"
+                                    + " shown."));
+        } else if (script != null && script.lesson().isChallenge()) {
+            notifications.info(
+                    say("A challenge can't be forked. Go back to the lesson and start over."));
+        } else if (script == null) {
+            notifications.error(
+                    say("You can only fork a run that started with a new cluster in this window."));
+        } else if (script.actionLog().fullAtMs() <= travel.wantedMs()) {
+            notifications.error(
+                    say(
+                            "The action log was already full at that point. Fork the run at an"
+                                    + " earlier moment."));
+        } else {
+            fork(new Origin(from, travel.wantedMs()), script);
+        }
+    }
+
+    private void fork(Origin origin, Script script) {
+        notifications.progress(goingBack(origin));
+        Recording recording = origin.branch().recording();
+        LongFunction<Snapshot> past = ms -> recording.at(recording.momentAt(ms));
+        if (script.lesson().isLesson()) {
+            ask(
+                    () -> script.lesson().placedAsIn(past.apply(origin.ms())),
+                    lesson ->
+                            playLesson(
+                                    lesson,
+                                    script.timings(),
+                                    origin,
+                                    (started, begun) ->
+                                            new ReplayAudience(
+                                                    begun,
+                                                    started.player(),
+                                                    script.actionLog(),
+                                                    origin.ms(),
+                                                    past,
+                                                    startReplay(started, origin))));
+        } else {
+            ask(
+                    () -> SessionReplay.of(script.lesson(), script.actionLog(), origin.ms(), past),
+                    replay ->
+                            replace(
+                                    replay.lesson(),
+                                    script.timings(),
+                                    origin,
+                                    null,
+                                    started ->
+                                            started.play(
+                                                    new FreePlay(
+                                                            replay, startReplay(started, origin)),
+                                                    this::failed)));
+        }
+    }
+
+    private static String goingBack(Origin origin) {
+        return say("Replaying run %s up to %s …", origin.branch().number(), origin.clock());
+    }
+
+    /// Computes something from the past. The result is dropped if another run starts meanwhile.
+    private <T> void ask(Supplier<T> question, Consumer<T> then) {
+        int mine = sessionSwitch.latest();
+        commands.ask(
+                question,
+                answer -> {
+                    if (mine == sessionSwitch.latest()) {
+                        then.accept(answer);
+                    }
+                },
+                notifications::failed);
+    }
+
+    /// Blocks commands until the returned callback runs at the end of the replay.
+    private Consumer<List<String>> startReplay(Session started, Origin origin) {
+        started.setReplaying(true);
+        return differences -> {
+            started.setReplaying(false);
+            Platform.runLater(() -> {
+                if (started == current.session()) {
+                    replayed(started, origin, differences);
+                }
+            });
+        };
+    }
+
+    private void replayed(Session started, Origin origin, List<String> differences) {
+        String remark =
+                differences.isEmpty()
+                        ? say("The cluster is in the same state.")
+                        : say(
+                                "Some things are different: %s%s",
+                                differences.stream()
+                                        .limit(DIFFERENCES_SHOWN)
+                                        .collect(Collectors.joining(" ")),
+                                differences.size() > DIFFERENCES_SHOWN
+                                        ? say(
+                                                " There are %s more differences.",
+                                                differences.size() - DIFFERENCES_SHOWN)
+                                        : "");
+        Branch branch = travel.branches().running();
+        branch.replayed(started.cluster().clock().nowMs(), remark);
+        travel.branches().changed();
+        notifications.progressEnded();
+        notifications.report(
+                say(
+                        "Run %s continues from %s of run %s. %s",
+                        branch.number(), origin.clock(), origin.branch().number(), remark));
+    }
+
+    // ---- one at a time -------------------------------------------------------------------------
+
+    /// Ends the running cluster and starts another. The window shows its events from the first one
+    /// on.
+    ///
+    /// @param origin the fork that starts this run; null for none
+    /// @param data the folder of a stored cluster; null for a new one
+    private void replace(
+            Lesson lesson,
+            TimingPreset timings,
+            @Nullable Origin origin,
+            @Nullable Path data,
+            Consumer<Session> then) {
+        EventHub hub = new EventHub();
+        int mine = leave();
+        pulse.attach(hub, origin);
+        if (origin == null) {
+            notifications.progressEnded();
+        }
+        commands.ask(
+                () ->
+                        sessionSwitch.start(
+                                mine,
+                                () -> Session.open(lesson, timings, options.basePort(), data, hub)),
+                started -> {
+                    if (started != null && mine == sessionSwitch.latest()) {
+                        started(started, data == null);
+                        then.accept(started);
+                    }
+                },
+                failure -> {
+                    LOG.warn("The cluster did not start", failure.getCause());
+                    if (mine == sessionSwitch.latest()) {
+                        notStarted(failure);
+                    }
+                });
+    }
+
+    /// A lesson says it until the user tries again.
+    private void notStarted(Exception failure) {
+        if (lessonModel.phaseProperty().get() == LessonModel.Phase.IDLE) {
+            notifications.failed(failure);
+        } else {
+            notifications.progressEnded();
+            lessonModel.fail(say("The cluster did not start: %s", failure.getMessage()));
+        }
+    }
+
+    /// Detaches the window from the running cluster.
+    ///
+    /// @return the number of the next request
+    private int leave() {
+        current.replace(null);
+        changes = null;
+        if (play != null) {
+            play.leave();
+            play = null;
+            challenge = null;
+            focus.reset();
+        }
+        return sessionSwitch.next();
+    }
+
+    /// @param isNew whether the cluster started empty, so that its run can be replayed
+    private void started(Session started, boolean isNew) {
+        started.record(travel.branches().running().recording());
+        current.replace(started);
+        if (isNew) {
+            changes =
+                    new OwnChanges(
+                            started.player().executor().actionLog(),
+                            !Objects.requireNonNull(lessonLayout).isShown());
+            travel.branches()
+                    .running()
+                    .setScript(
+                            new Script(
+                                    started.player().lesson(),
+                                    started.timings(),
+                                    started.player().executor().actionLog()));
+        }
+        model.begin(started.timings().settings(TimingPreset.Where.BROKER));
+        pulse.follow(started.cluster().clock());
+        bar.timings(started.timings());
+        if (!started.remark().isEmpty()) {
+            notifications.info(started.remark());
+        }
+    }
+
+    /// Ends the running cluster for good. Blocks until it has ended.
+    public void close() {
+        int none = leave();
+        commands.close();
+        sessionSwitch.end(none);
+    }
+
+    // ---- the person ----------------------------------------------------------------------------
+
+    void continueLesson() {
+        if (play != null) {
+            play.continueLesson();
+        }
+    }
+
+    void answer(long answer) {
+        if (play != null) {
+            play.answer(answer);
+        }
+    }
+
+    /// The selected item may be the answer to a question.
+    private void picked(Subject thing) {
+        if (play != null) {
+            play.picked(thing);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.run.Session;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+
+/// What the window opens with.
+///
+/// @param basePort of broker 1; 0 lets the system choose
+/// @param lesson to start with; null for free play
+/// @param timings of that lesson; null for the lesson's own
+/// @param slowdown how many real seconds a second of the cluster takes
+/// @param run a recorded run to show instead; null for none
+/// @param data the folder of the cluster for free play; null for a new cluster
+/// @param welcomes whether the window opens with the first screen, unless the user left it with all
+///   panels
+/// @param language for this run only; null for the one that the user chose in the window
+public record StartOptions(
+        int brokers,
+        int basePort,
+        @Nullable Path lesson,
+        @Nullable TimingPreset timings,
+        int slowdown,
+        @Nullable Path run,
+        @Nullable Path data,
+        boolean welcomes,
+        @Nullable String language) {
+    public static StartOptions ofWelcome() {
+        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, null, null, true, null);
+    }
+
+    public static StartOptions ofFreePlay() {
+        return ofFreePlay(Session.FIRST_PORT);
+    }
+
+    public static StartOptions ofFreePlay(int basePort) {
+        return new StartOptions(3, basePort, null, null, 1, null, null, false, null);
+    }
+
+    public static StartOptions ofLesson(
+            Path lesson, @Nullable TimingPreset timings, int slowdown, @Nullable String language) {
+        return new StartOptions(
+                3, Session.FIRST_PORT, lesson, timings, slowdown, null, null, false, language);
+    }
+
+    public static StartOptions ofRun(Path run) {
+        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, run, null, false, null);
+    }
+
+    public static StartOptions ofData(Path folder) {
+        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, null, folder, false, null);
+    }
+
+    /// The lessons in the language with which the window opens.
+    public LessonLibrary inItsLanguage(LessonLibrary library, WindowPreferences preferences) {
+        String wanted =
+                language != null ? language : preferences.language().orElse(library.language());
+        return library.languages().contains(wanted) ? library.in(wanted) : library;
+    }
+}

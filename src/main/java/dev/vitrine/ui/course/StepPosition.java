@@ -1,0 +1,42 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Chapter;
+import dev.vitrine.lesson.Lesson.Step;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The place of a step in its lesson.
+///
+/// @param chapter from 1, like `step`
+record StepPosition(int chapter, int step) {
+    static final StepPosition FIRST = new StepPosition(1, 1);
+
+    /// After the last step.
+    static StepPosition endOf(Lesson lesson) {
+        return new StepPosition(lesson.chapters().size() + 1, 1);
+    }
+
+    /// All steps before this one.
+    List<Step> before(Lesson lesson) {
+        List<Step> steps = new ArrayList<>();
+        for (int i = 0; i < lesson.chapters().size() && i < chapter; i++) {
+            List<Step> its = lesson.chapters().get(i).steps();
+            steps.addAll(i < chapter - 1 ? its : its.subList(0, Math.min(step - 1, its.size())));
+        }
+        return steps;
+    }
+
+    /// One step back; the first step stays.
+    StepPosition previous(Lesson lesson) {
+        if (step > 1) {
+            return new StepPosition(chapter, step - 1);
+        }
+        if (chapter == 1) {
+            return FIRST;
+        }
+        Chapter last = lesson.chapters().get(chapter - 2);
+        return new StepPosition(chapter - 1, last.steps().size());
+    }
+}

@@ -1,0 +1,151 @@
+package dev.vitrine.ui.export;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.live.FileErrors;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.common.FilePrompt;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.draw.OffscreenRenderer;
+import dev.vitrine.ui.film.DatedStage;
+import dev.vitrine.ui.film.FilmKind;
+import dev.vitrine.ui.film.FilmPlan;
+import dev.vitrine.ui.film.Filming;
+import dev.vitrine.ui.model.Futures;
+import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.panel.FilmBar;
+import dev.vitrine.ui.panel.TimeBar;
+import dev.vitrine.ui.run.TimeTravel;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.theme.Theme;
+
+import javafx.application.Platform;
+import javafx.stage.FileChooser.ExtensionFilter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+
+/// Exports a span of the run as pictures, drawn with the stage's current look. One export runs at a
+/// time. All methods are for the JavaFX thread.
+public final class Films {
+    private final FilmBar bar;
+    private final TimeTravel travel;
+    private final FilePrompt files;
+    private final Commands commands;
+    private final Notifications notifications;
+    private final WindowModel model;
+    private final StageLayout stage;
+    private Theme theme = Theme.DARK;
+    private @Nullable Filming filming;
+
+    /// @param model has the selection
+    /// @param stage has the zoom level
+    public Films(
+            TimeBar time,
+            TimeTravel travel,
+            FilePrompt files,
+            Commands commands,
+            Notifications notifications,
+            WindowModel model,
+            StageLayout stage) {
+        this.travel = travel;
+        this.files = files;
+        this.commands = commands;
+        this.notifications = notifications;
+        this.model = model;
+        this.stage = stage;
+        bar = new FilmBar(time, this::film, this::stop);
+        time.onFilm(bar::open);
+    }
+
+    public FilmBar bar() {
+        return bar;
+    }
+
+    public void setTheme(Theme theme) {
+        this.theme = theme;
+    }
+
+    private void film(FilmPlan plan) {
+        if (plan.rejection().isPresent()) {
+            notifications.error(plan.rejection().get());
+            return;
+        }
+        FilmKind kind = plan.kind();
+        Path to =
+                files.toWrite(
+                        new ExtensionFilter(kind.text(), "*" + kind.ending()),
+                        "run" + kind.ending());
+        if (to == null) {
+            return;
+        }
+        Recording run = travel.recording();
+        OffscreenRenderer renderer =
+                new OffscreenRenderer(
+                        new DatedStage(run.firstMs(), stage.chosen()),
+                        model.selectionProperty().get(),
+                        theme,
+                        plan.width(),
+                        plan.height(),
+                        1);
+        Filming next =
+                new Filming(
+                        run,
+                        plan,
+                        renderer,
+                        Platform::runLater,
+                        made -> bar.show(made, plan.pictures()));
+        filming = next;
+        Futures.whenDone(
+                commands.ask(() -> make(next, to)),
+                (made, failure) -> {
+                    filming = null;
+                    bar.showForm();
+                    if (failure != null) {
+                        notifications.error(String.valueOf(failure.getMessage()));
+                    } else {
+                        notifications.info(saved(made, plan.pictures(), to));
+                    }
+                });
+    }
+
+    private static String saved(int made, long planned, Path to) {
+        return made == planned
+                ? say("Saved: %s", to)
+                : say("Stopped. Pictures saved: %s of %s.", made, planned);
+    }
+
+    private static int make(Filming filming, Path to) {
+        try {
+            return filming.into(to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "cannot write the pictures to " + to + ": " + reason(e), e);
+        }
+    }
+
+    private static String reason(IOException failure) {
+        return failure instanceof FileAlreadyExistsException e
+                ? say("%s already exists", e.getFile())
+                : FileErrors.whyNotWritten(failure);
+    }
+
+    /// Closes with the window. Waits until the finished pictures are written.
+    public void close() {
+        if (filming != null) {
+            filming.close();
+        }
+    }
+
+    /// Stops the export. The pictures made so far are kept.
+    void stop() {
+        if (filming != null) {
+            filming.stop();
+        }
+    }
+}

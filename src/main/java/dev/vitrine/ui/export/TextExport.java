@@ -1,0 +1,41 @@
+package dev.vitrine.ui.export;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.live.FileErrors;
+import dev.vitrine.ui.common.FilePrompt;
+import dev.vitrine.ui.common.Notifications;
+
+import javafx.stage.FileChooser.ExtensionFilter;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Saves texts as files.
+public record TextExport(FilePrompt files, Notifications notifications) {
+    /// Asks for a file and writes the text.
+    ///
+    /// @param kind the file type's name
+    /// @param fileName suggested name with the type's ending
+    public void save(String kind, String fileName, String text) {
+        String ending = "*" + fileName.substring(fileName.lastIndexOf('.'));
+        Path to = files.toWrite(new ExtensionFilter(kind, ending), fileName);
+        if (to != null) {
+            write(to, text);
+        }
+    }
+
+    /// @return whether the file was written
+    public boolean write(Path to, String text) {
+        try {
+            Files.writeString(to, text);
+            // The user wants to find the file.
+            notifications.report(say("Saved: %s", to));
+            return true;
+        } catch (IOException e) {
+            notifications.error(say("Cannot write to %s: %s", to, FileErrors.whyNotWritten(e)));
+            return false;
+        }
+    }
+}

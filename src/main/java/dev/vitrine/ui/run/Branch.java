@@ -1,0 +1,81 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.action.ActionLog;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.draw.NumberFormats;
+
+import org.jspecify.annotations.Nullable;
+
+/// A run: the current one, or an earlier one that is kept. On the JavaFX thread.
+public final class Branch {
+    /// The moment of another run from which this one was forked.
+    ///
+    /// @param ms in that run's time
+    public record Origin(Branch branch, long ms) {
+        /// `00:23`
+        public String clock() {
+            return NumberFormats.minutes(ms - branch.recording.firstMs(), 0);
+        }
+    }
+
+    /// What is needed to replay a run.
+    ///
+    /// @param lesson the lesson it started with; free play is one without steps
+    /// @param actionLog the user's actions since then
+    public record Script(Lesson lesson, TimingPreset timings, ActionLog actionLog) {}
+
+    private final int number;
+    private final Recording recording;
+    private final @Nullable Origin origin;
+    private @Nullable Script script;
+    private long replayedMs = Long.MAX_VALUE;
+    private String remark = "";
+
+    /// @param number from 1, the newest highest
+    Branch(int number, Recording recording, @Nullable Origin origin) {
+        this.number = number;
+        this.recording = recording;
+        this.origin = origin;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    public Recording recording() {
+        return recording;
+    }
+
+    /// Null for a run that was not forked.
+    public @Nullable Origin origin() {
+        return origin;
+    }
+
+    /// Null until the run's cluster has started, and for a run from a file.
+    public @Nullable Script script() {
+        return script;
+    }
+
+    public void setScript(Script its) {
+        script = its;
+    }
+
+    /// The replay has reached the moment of the fork; from here on the run is new.
+    ///
+    /// @param difference from the original run at that moment, in a sentence
+    public void replayed(long ms, String difference) {
+        replayedMs = ms;
+        remark = difference;
+    }
+
+    /// When the replay reached the fork; [Long#MAX_VALUE] before.
+    long replayedMs() {
+        return replayedMs;
+    }
+
+    String remark() {
+        return remark;
+    }
+}

@@ -1,0 +1,184 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.env.Clock;
+import dev.vitrine.event.Event;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.live.Subscription;
+import dev.vitrine.projection.Projector;
+import dev.vitrine.projection.snapshot.Snapshot;
+
+import javafx.animation.AnimationTimer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
+
+/// Updates the window once a frame: reads the new events, applies them, shows one snapshot.
+public final class Pulse extends AnimationTimer {
+    /// Events that are buffered for a slow window. Beyond this, requests are dropped and the
+    /// picture says "sampled".
+    private static final int EVENTS_MAX = 50_000;
+
+    /// How long after the last event something may still move in the picture.
+    private static final long SETTLE_MS = 1_500;
+
+    /// How often times are updated while nothing happens.
+    private static final long TICK_NANOS = 200_000_000;
+
+    /// How often requests between nodes are shown while nothing else happens. Heartbeats and
+    /// fetches never stop.
+    private static final long CHATTER_NANOS = 100_000_000;
+
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    private final ObjLongConsumer<Snapshot> show;
+    private final LongConsumer frame;
+    private final TimeTravel travel;
+    private final Runnable ticked;
+    private Projector projector = new Projector();
+    private @Nullable Subscription subscription;
+    private @Nullable Clock clock;
+    private Snapshot snapshot = Snapshot.EMPTY;
+
+    /// Whether there were events since the last snapshot, and whether there were requests between
+    /// nodes.
+    private boolean hasNews;
+
+    private boolean hasChatter;
+
+    /// Whether the last frame showed the past.
+    private boolean wasPast;
+
+    private long newsAtMs = Long.MIN_VALUE / 2;
+    private long shownAtNanos;
+
+    /// The events since the last frame.
+    private final List<Event> news = new ArrayList<>();
+
+    /// How many events the subscription has dropped so far.
+    private long dropped;
+
+    /// @param show receives the next snapshot and the engine's time
+    /// @param frame receives each frame's time in ms first
+    /// @param travel knows whether the past is shown, and records the events
+    /// @param ticked called regularly while the past is shown, because the current run continues
+    public Pulse(
+            ObjLongConsumer<Snapshot> show,
+            LongConsumer frame,
+            TimeTravel travel,
+            Runnable ticked) {
+        this.show = show;
+        this.frame = frame;
+        this.travel = travel;
+        this.ticked = ticked;
+    }
+
+    /// Starts over with the events of another hub.
+    ///
+    /// @param origin the fork that starts this run; null for none
+    public void attach(EventHub hub, Branch.@Nullable Origin origin) {
+        detach();
+        travel.begin(origin);
+        projector = new Projector();
+        snapshot = projector.snapshot();
+        hasNews = true;
+        clock = null;
+        subscription = hub.open(EVENTS_MAX);
+        dropped = 0;
+    }
+
+    /// @param clock the engine's
+    public void follow(Clock clock) {
+        this.clock = clock;
+    }
+
+    public void detach() {
+        if (subscription != null) {
+            subscription.close();
+            subscription = null;
+        }
+    }
+
+    @Override
+    public void handle(long nowNanos) {
+        frame.accept(nowNanos / NANOS_PER_MS);
+        Subscription from = subscription;
+        if (from == null) {
+            if (travel.isPast()) {
+                showPast(nowNanos - shownAtNanos, nowNanos);
+            }
+            return;
+        }
+        drain(from);
+        Clock time = clock;
+        long nowMs = time == null ? snapshot.atMs() : time.nowMs();
+        if (hasNews) {
+            newsAtMs = nowMs;
+        }
+        boolean moving = nowMs - newsAtMs < SETTLE_MS;
+        long waited = nowNanos - shownAtNanos;
+        if (travel.isPast()) {
+            showPast(waited, nowNanos);
+        } else if (wasPast
+                || hasNews
+                || moving
+                || waited >= TICK_NANOS
+                || (hasChatter && waited >= CHATTER_NANOS)) {
+            if (wasPast || hasNews || hasChatter) {
+                snapshot = projector.snapshot();
+            }
+            hasNews = false;
+            hasChatter = false;
+            wasPast = false;
+            shownAtNanos = nowNanos;
+            show.accept(snapshot, Math.max(nowMs, snapshot.atMs()));
+        }
+    }
+
+    private void showPast(long waited, long nowNanos) {
+        wasPast = true;
+        RecordedMoment then = travel.takeNews();
+        if (then != null) {
+            show.accept(then.snapshot(), Math.max(then.ms(), then.snapshot().atMs()));
+        }
+        if (waited >= TICK_NANOS) {
+            shownAtNanos = nowNanos;
+            ticked.run();
+        }
+    }
+
+    /// The current state, whatever is shown.
+    public Snapshot now() {
+        return snapshot;
+    }
+
+    private void drain(Subscription from) {
+        from.drain(news::add);
+        boolean isWhole = from.dropped() == dropped;
+        projector.inOrder(isWhole);
+        travel.inOrder(isWhole);
+        dropped = from.dropped();
+        for (Event event : news) {
+            projector.apply(event);
+            travel.add(event);
+            if (isChatter(event)) {
+                hasChatter = true;
+            } else {
+                hasNews = true;
+            }
+        }
+        news.clear();
+    }
+
+    /// Whether a request is from one node to another.
+    private static boolean isChatter(Event event) {
+        return switch (event) {
+            case Event.RequestReceived e -> e.fromNode() != Event.OUTSIDE;
+            case Event.ResponseSent e -> e.toNode() != Event.OUTSIDE;
+            default -> false;
+        };
+    }
+}

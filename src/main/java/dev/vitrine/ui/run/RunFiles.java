@@ -1,0 +1,121 @@
+package dev.vitrine.ui.run;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.recording.Recording;
+import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.common.FilePrompt;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.model.Futures;
+
+import javafx.application.Platform;
+import javafx.stage.FileChooser.ExtensionFilter;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// Saves and opens runs, and exports their events as JSON lines. All methods are for the JavaFX
+/// thread.
+public final class RunFiles {
+    private static final ExtensionFilter RUNS =
+            new ExtensionFilter(english("Vitrine run"), "*" + RecordingFile.SUFFIX);
+    private static final ExtensionFilter LINES =
+            new ExtensionFilter(english("Events as JSON lines"), "*.jsonl");
+
+    private final TimeTravel travel;
+    private final FilePrompt files;
+    private final Commands commands;
+    private final Notifications notifications;
+    private final Consumer<Runnable> beforeEnd;
+    private final Consumer<Recording> opened;
+
+    /// @param beforeEnd runs its argument if the running cluster may end
+    /// @param opened receives a run that was opened
+    public RunFiles(
+            TimeTravel travel,
+            FilePrompt files,
+            Commands commands,
+            Notifications notifications,
+            Consumer<Runnable> beforeEnd,
+            Consumer<Recording> opened) {
+        this.travel = travel;
+        this.files = files;
+        this.commands = commands;
+        this.notifications = notifications;
+        this.beforeEnd = beforeEnd;
+        this.opened = opened;
+    }
+
+    public void save() {
+        save(say("Run of %s", NumberFormats.count(travel.recording().size(), "event")));
+    }
+
+    /// @param title is shown when the file is opened
+    public void save(String title) {
+        Recording run = travel.recording();
+        write(RUNS, to -> RecordingFile.save(run, title, to));
+    }
+
+    public void exportEvents() {
+        Recording run = travel.recording();
+        write(LINES, to -> RecordingFile.saveEvents(run, to));
+    }
+
+    private void write(ExtensionFilter kind, Consumer<Path> writing) {
+        Path to = files.toWrite(kind, "run" + kind.getExtensions().getFirst().substring(1));
+        if (to != null) {
+            notifications.progress(say("Saving %s …", to.getFileName()));
+            commands.ask(
+                    () -> {
+                        writing.accept(to);
+                        return to;
+                    },
+                    file -> {
+                        notifications.progressEnded();
+                        notifications.info(say("Saved: %s", file));
+                    },
+                    notifications::failed);
+        }
+    }
+
+    public void open() {
+        Path from = files.toRead(RUNS);
+        if (from != null) {
+            beforeEnd.accept(() -> open(from, () -> {}));
+        }
+    }
+
+    /// @param otherwise runs when the file can't be opened; the error is shown
+    public void open(Path from, Runnable otherwise) {
+        String opening = say("Opening %s", from.getFileName());
+        notifications.progress(opening + " …");
+        CompletableFuture<Recording> read =
+                commands.ask(() ->
+                        RecordingFile.open(
+                                from,
+                                percent -> {
+                                    String text = opening + ": " + percent + " %";
+                                    Platform.runLater(() -> notifications.progress(text));
+                                }));
+        Futures.whenDone(
+                read,
+                (run, failure) -> {
+                    notifications.progressEnded();
+                    if (failure != null) {
+                        notifications.error(String.valueOf(failure.getMessage()));
+                        otherwise.run();
+                    } else {
+                        opened.accept(run);
+                        if (run.remark().isEmpty()) {
+                            notifications.info(say("Opened: %s", from));
+                        } else {
+                            notifications.report(run.remark());
+                        }
+                    }
+                });
+    }
+}

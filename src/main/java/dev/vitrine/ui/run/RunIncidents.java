@@ -1,0 +1,103 @@
+package dev.vitrine.ui.run;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Incident;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.model.IncidentText;
+import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.panel.RunSlider;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/// The problems of the shown run, and navigation to their start. Later problems are known too while
+/// an earlier moment is shown.
+public final class RunIncidents {
+    private final TimeTravel travel;
+    private final Supplier<Snapshot> now;
+    private final WindowModel model;
+    private final Notifications notifications;
+    private @Nullable Recording of;
+    private long knownMs;
+    private List<Incident> known = List.of();
+
+    /// @param now the current run's state
+    public RunIncidents(
+            TimeTravel travel,
+            Supplier<Snapshot> now,
+            WindowModel model,
+            Notifications notifications) {
+        this.travel = travel;
+        this.now = now;
+        this.model = model;
+        this.notifications = notifications;
+    }
+
+    /// Updates the known problems from the latest snapshot of the shown run.
+    public void update() {
+        Recording run = travel.recording();
+        if (run != of) {
+            of = run;
+            knownMs = Long.MIN_VALUE;
+            known = List.of();
+        }
+        RecordedMoment then = travel.shown();
+        if (!travel.isOver() && travel.branches().shown() == travel.branches().running()) {
+            remember(now.get());
+        } else if (then != null && then.run() == run) {
+            remember(then.snapshot());
+        }
+    }
+
+    private void remember(Snapshot snapshot) {
+        if (snapshot.atMs() >= knownMs) {
+            knownMs = snapshot.atMs();
+            known = snapshot.diagnostics().incidents();
+        }
+    }
+
+    public List<RunSlider.Trouble> marks() {
+        return known.stream()
+                .map(each ->
+                        new RunSlider.Trouble(
+                                each.fromMs(),
+                                each.lasts() ? RunSlider.Trouble.LASTS : each.toMs(),
+                                IncidentText.of(each)))
+                .toList();
+    }
+
+    /// Shows a moment of the run and selects the subject.
+    public void goTo(long ms, Subject about) {
+        if (!(about instanceof Subject.OfCluster)) {
+            model.selectionProperty().set(about);
+        }
+        travel.goTo(ms);
+    }
+
+    /// Shows the start of the next problem, or with -1 of the previous one.
+    public void goToNext(int step) {
+        Incident found = next(step);
+        if (found == null) {
+            notifications.info(
+                    say(step < 0 ? "There is no earlier problem." : "There is no later problem."));
+        } else {
+            goTo(found.fromMs(), found.about());
+            notifications.info(IncidentText.of(found));
+        }
+    }
+
+    private @Nullable Incident next(int step) {
+        long shownMs = travel.isPast() ? travel.wantedMs() : Long.MAX_VALUE;
+        List<Incident> inOrder = step < 0 ? known.reversed() : known;
+        return inOrder.stream()
+                .filter(each -> step < 0 ? each.fromMs() < shownMs : each.fromMs() > shownMs)
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,329 @@
+package dev.vitrine.ui.run;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.action.ClusterLogs;
+import dev.vitrine.lesson.player.Audience;
+import dev.vitrine.lesson.player.Player;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.model.LogRange;
+import dev.vitrine.workload.Administrator;
+import dev.vitrine.workload.Auditor;
+import dev.vitrine.workload.ConsumerHistory;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.LessonProducer;
+import dev.vitrine.workload.ProducerPlan;
+import dev.vitrine.workload.Workload;
+import dev.vitrine.workload.WorkloadException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// A running cluster with its clients, for free play or a lesson.
+///
+/// Commands, and reading logs or settings, block: never call them on the JavaFX thread. A failure
+/// throws an exception whose message is a sentence for the user.
+public final class Session implements AutoCloseable {
+    /// The preferred port of broker 1, easy to remember and type.
+    public static final int FIRST_PORT = 19_092;
+
+    private static final Duration READY_MAX = Duration.ofSeconds(30);
+
+    /// Kafka's default is 50. In a small cluster their events would hide all others.
+    private static final String INTERNAL_PARTITIONS = "3";
+
+    /// Without keys, a producer changes the partition after each batch. With Kafka's default of 16
+    /// 384 bytes this would take minutes at a rate that one can watch.
+    private static final String BATCH_BYTES = "256";
+
+    private final Player player;
+    private final Cluster cluster;
+    private final Workload workload;
+    private final String remark;
+    private final Auditor auditor;
+    private @Nullable PlayerThread thread;
+    private volatile boolean replaying;
+
+    private Session(Player player, String remark) {
+        this.player = player;
+        this.cluster = player.cluster();
+        cluster.keepFrames(true);
+        this.workload = player.workload();
+        this.remark = remark;
+        this.auditor = new Auditor(workload, new ClusterLogs(cluster, workload));
+    }
+
+    /// The lesson that free play uses.
+    public static Lesson freePlay(int brokers) {
+        return Lesson.ofFreePlay(
+                brokers,
+                Map.of(
+                        "offsets.topic.num.partitions",
+                        INTERNAL_PARTITIONS,
+                        "transaction.state.log.num.partitions",
+                        INTERNAL_PARTITIONS));
+    }
+
+    /// Starts the cluster of a lesson.
+    ///
+    /// @param basePort of broker 1; the system chooses ports when it is taken or 0
+    /// @param data the folder of a stored cluster, which keeps its nodes; null for a new cluster
+    public static Session open(
+            Lesson lesson, TimingPreset timings, int basePort, @Nullable Path data, EventHub hub) {
+        UnaryOperator<ClusterConfig> stored =
+                config ->
+                        data == null
+                                ? config
+                                : ClusterConfig.ofStored(data).withSettings(config.settings());
+        try {
+            Player player =
+                    Player.open(
+                            lesson,
+                            timings,
+                            hub,
+                            config -> stored.apply(config).withBasePort(basePort));
+            return new Session(
+                    player,
+                    player.cluster().notices().stream()
+                            .map(Session::sentence)
+                            .collect(Collectors.joining(" ")));
+        } catch (ClusterException e) {
+            if (basePort == 0) {
+                throw e;
+            }
+            Player player = Player.open(lesson, timings, hub, stored);
+            return new Session(
+                    player,
+                    say(
+                            "%s The brokers listen on other ports: %s.",
+                            sentence(String.valueOf(e.getMessage())),
+                            player.cluster().bootstrap().replace(",", ", ")));
+        }
+    }
+
+    private static String sentence(String message) {
+        String text = Character.toUpperCase(message.charAt(0)) + message.substring(1);
+        return text.endsWith(".") ? text : text + ".";
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    public Player player() {
+        return player;
+    }
+
+    public TimingPreset timings() {
+        return player.timings();
+    }
+
+    /// What the user should know about the start; empty for nothing.
+    public String remark() {
+        return remark;
+    }
+
+    /// Plays the lesson once, in the background.
+    ///
+    /// @param audience called on the player's thread
+    /// @param failed called there when the player fails with an internal error
+    public synchronized void play(Audience audience, Consumer<Throwable> failed) {
+        PlayerThread begun =
+                new PlayerThread(
+                        player,
+                        audience,
+                        fault -> {
+                            replaying = false;
+                            failed.accept(fault);
+                        });
+        thread = begun;
+        begun.start();
+    }
+
+    /// Records the ledger's entries and the bytes of requests and records. Call it before any
+    /// client starts.
+    public void record(Recording recording) {
+        cluster.captureBytes(recording::add);
+        workload.journal(recording::add);
+    }
+
+    /// Whether it still replays another run up to the fork, and accepts no commands.
+    public boolean isReplaying() {
+        return replaying;
+    }
+
+    /// A replay skips idle time.
+    public void setReplaying(boolean now) {
+        replaying = now;
+        player.setHurrying(now);
+    }
+
+    public void awaitReady() {
+        cluster.awaitReady(READY_MAX);
+    }
+
+    /// Runs a user's action and returns when it has taken effect. Running until an event returns at
+    /// once.
+    public void perform(Action action) {
+        CompletableFuture<Void> effect = player.executor().carryOut(action, false);
+        if (action.isAwaited()) {
+            effect.join();
+        }
+    }
+
+    public void apply(Fault fault) {
+        perform(Action.of(fault));
+    }
+
+    public void create(Forms.Topic topic) {
+        perform(
+                new Action.CreateTopic(
+                        new TopicPlan(
+                                topic.name(),
+                                topic.partitions(),
+                                topic.replicas(),
+                                List.of(),
+                                Map.of(
+                                        "min.insync.replicas",
+                                        Integer.toString(topic.minInSync())))));
+    }
+
+    public void start(Forms.Producer wanted) {
+        perform(
+                new Action.StartProducer(
+                        new ProducerPlan(
+                                        wanted.name(),
+                                        wanted.topic(),
+                                        -1,
+                                        wanted.acks(),
+                                        wanted.acks().equals("all"),
+                                        wanted.keyList(),
+                                        List.of(),
+                                        wanted.recordBytes(),
+                                        wanted.recordsPerSecond(),
+                                        Map.of("batch.size", BATCH_BYTES))
+                                .with(Forms.TRANSACTIONAL_ID, wanted.transactionalId())));
+    }
+
+    /// Restarts a producer with other settings.
+    public void change(Forms.Producer wanted) {
+        ProducerPlan now = workload.producer(wanted.name()).plan();
+        boolean idempotent =
+                wanted.acks().equals("all") && (now.idempotent() || !now.acks().equals("all"));
+        change(
+                new Action.StartProducer(
+                        new ProducerPlan(
+                                        now.name(),
+                                        now.topic(),
+                                        now.partition(),
+                                        wanted.acks(),
+                                        idempotent,
+                                        wanted.keyList(),
+                                        now.values(),
+                                        wanted.recordBytes(),
+                                        wanted.recordsPerSecond(),
+                                        now.settings())
+                                .with(Forms.TRANSACTIONAL_ID, wanted.transactionalId())));
+    }
+
+    public void start(Forms.Consumer wanted) {
+        perform(
+                new Action.StartConsumer(
+                        wanted.plan(
+                                ConsumerPlan.of(wanted.name(), wanted.group(), wanted.topic()))));
+    }
+
+    /// Restarts a consumer with other settings.
+    public void change(Forms.Consumer wanted) {
+        ConsumerPlan now = workload.consumerPlan(wanted.name());
+        if (now == null) {
+            throw new WorkloadException("consumer " + wanted.name() + " is not running");
+        }
+        change(new Action.StartConsumer(wanted.plan(now)));
+    }
+
+    /// Runs a user's action as [#perform]. A client that runs already starts again.
+    public void change(Action action) {
+        player.executor().change(action).join();
+    }
+
+    public void send(String producer, int records) {
+        perform(new Action.Send(producer, records, LessonProducer.AS_PLANNED));
+    }
+
+    /// The settings of a client in this process; empty when it is not running.
+    public Optional<Forms.Producer> producer(String name) {
+        return Optional.ofNullable(workload.producerPlan(name)).map(Forms.Producer::of);
+    }
+
+    public Optional<Forms.Consumer> consumer(String name) {
+        return Optional.ofNullable(workload.consumerPlan(name)).map(Forms.Consumer::of);
+    }
+
+    public List<Administrator.Setting> settings(Administrator.Owner owner) {
+        return workload.administrator().settings(owner);
+    }
+
+    /// A part of a node's own log, committed or not.
+    LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax) {
+        return LogReadText.of(
+                cluster.records(node, id.topic(), id.partition(), fromOffset, recordsMax).join(),
+                workload::idOf);
+    }
+
+    /// Passes the shown snapshot to the search for lost records.
+    void observe(Snapshot snapshot) {
+        auditor.observe(snapshot);
+    }
+
+    /// Searches all logs again for lost and duplicate records.
+    void audit() {
+        auditor.auditAll();
+    }
+
+    /// The fate of every record of the clients in this process. What the consumers received.
+    ConsumerHistory history() {
+        return workload.history();
+    }
+
+    public Ledger ledger() {
+        return workload.ledger();
+    }
+
+    /// Stops the lesson, the clients and the nodes.
+    @Override
+    public void close() {
+        PlayerThread begun;
+        synchronized (this) {
+            begun = thread;
+        }
+        // First, because the lesson may wait for the end of an audit.
+        auditor.close();
+        if (begun != null) {
+            begun.close();
+        }
+        player.close();
+    }
+}

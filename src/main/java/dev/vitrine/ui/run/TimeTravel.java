@@ -1,0 +1,175 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.model.Futures;
+
+import org.jspecify.annotations.Nullable;
+
+/// Decides which moment of the run the window shows: the current state or the past. Recording
+/// continues while the past is shown. All methods are for the JavaFX thread.
+public final class TimeTravel implements AutoCloseable {
+    private final Commands commands;
+    private final Runnable onAnotherRun;
+    private final Branches branches;
+
+    /// The shown run. New events are added to the current run.
+    private Recording recording;
+
+    /// The shown moment of the past; null for the current state.
+    private @Nullable RecordedMoment shown;
+
+    /// The requested moment. It is shown as soon as it is computed.
+    private long wantedMs;
+
+    private boolean past;
+
+    /// Whether the run comes from a file, so that there is no current state.
+    private boolean over;
+
+    private boolean working;
+    private boolean news;
+
+    /// @param onAnotherRun called when another run is shown
+    public TimeTravel(Commands commands, Runnable onAnotherRun) {
+        this.commands = commands;
+        this.onAnotherRun = onAnotherRun;
+        this.branches = new Branches(run -> commands.run(run::close));
+        this.recording = branches.shown().recording();
+    }
+
+    /// Starts another run.
+    ///
+    /// @param origin the fork that starts this run; null for none
+    void begin(Branch.@Nullable Origin origin) {
+        branches.begin(new Recording(), origin);
+        over = false;
+        goLive();
+    }
+
+    /// Shows a run from a file, at its end.
+    public void show(Recording run) {
+        branches.begin(run, null);
+        recording = run;
+        over = true;
+        goTo(run.lastMs());
+    }
+
+    /// Shows another run at its end, or the current state of the current run.
+    public void look(int number) {
+        Branch found = branches.find(number);
+        if (found == branches.running()) {
+            goLive();
+        } else if (found != null) {
+            turnTo(found);
+            goTo(recording.lastMs());
+        }
+    }
+
+    private void turnTo(Branch branch) {
+        branches.show(branch);
+        recording = branch.recording();
+        onAnotherRun.run();
+    }
+
+    public Branches branches() {
+        return branches;
+    }
+
+    /// Whether the run comes from a file, so that there is no current state.
+    public boolean isOver() {
+        return over;
+    }
+
+    public void add(Event event) {
+        branches.running().recording().add(event);
+    }
+
+    /// As [Recording#inOrder].
+    void inOrder(boolean now) {
+        branches.running().recording().inOrder(now);
+    }
+
+    public Recording recording() {
+        return recording;
+    }
+
+    public boolean isPast() {
+        return past;
+    }
+
+    /// Shows the run at a time, limited to its first and last event.
+    public void goTo(long ms) {
+        long first = recording.firstMs();
+        wantedMs = Math.clamp(ms, first, Math.max(first, recording.lastMs()));
+        past = true;
+        if (!working) {
+            work();
+        }
+    }
+
+    /// Moves the shown moment.
+    public void goBy(long ms) {
+        goTo((past ? wantedMs : recording.lastMs()) + ms);
+    }
+
+    public void goLive() {
+        if (branches.shown() != branches.running()) {
+            turnTo(branches.running());
+        }
+        recording = branches.running().recording();
+        past = over;
+        if (!past) {
+            shown = null;
+        }
+    }
+
+    /// Computes the requested moment. If another one is requested meanwhile, computes that next.
+    private void work() {
+        working = true;
+        long ms = wantedMs;
+        Recording of = recording;
+        Futures.whenDone(
+                commands.ask(() -> RecordedMoment.of(of, ms)),
+                (found, failure) -> {
+                    working = false;
+                    if (past && of != recording) {
+                        work();
+                        return;
+                    }
+                    if (!past) {
+                        return;
+                    }
+                    if (found != null) {
+                        shown = found;
+                        news = true;
+                    }
+                    if (wantedMs != ms && failure == null) {
+                        work();
+                    }
+                });
+    }
+
+    /// The newly computed moment, once; null when there is none.
+    @Nullable RecordedMoment takeNews() {
+        RecordedMoment next = news ? shown : null;
+        news = false;
+        return next;
+    }
+
+    /// The shown moment of the past; null for the current state.
+    public @Nullable RecordedMoment shown() {
+        return shown;
+    }
+
+    /// The requested moment of the past. The shown one follows.
+    public long wantedMs() {
+        return wantedMs;
+    }
+
+    @Override
+    public void close() {
+        branches.close();
+    }
+}

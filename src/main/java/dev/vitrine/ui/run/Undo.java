@@ -1,0 +1,59 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.ui.model.Futures;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/// The user's entries that can be undone, newest first. Another cluster starts with none. All
+/// methods are for the JavaFX thread.
+public final class Undo {
+    /// Steps that can be undone; the oldest are deleted.
+    static final int STEPS_MAX = 50;
+
+    /// @param text the state after undoing: `broker 2 runs again`
+    /// @param back undoes the action
+    public record Step(String text, Consumer<Session> back) {}
+
+    private record Entry(Step back, CompletableFuture<Session> done) {}
+
+    private final Deque<Entry> entries = new ArrayDeque<>();
+
+    /// Adds an action that can be undone. A failed one is removed.
+    ///
+    /// @param done completes with the session when the action has taken effect
+    void does(CompletableFuture<Session> done, Step back) {
+        Entry entry = new Entry(back, done);
+        entries.push(entry);
+        if (entries.size() > STEPS_MAX) {
+            entries.removeLast();
+        }
+        Futures.whenDone(
+                done,
+                (_, failure) -> {
+                    if (failure != null) {
+                        entries.remove(entry);
+                    }
+                });
+    }
+
+    /// Removes the newest step and passes it on as soon as its action is complete. The user may see
+    /// an effect earlier.
+    ///
+    /// @return false when there is none
+    boolean take(BiConsumer<Session, Step> then) {
+        Entry newest = entries.poll();
+        if (newest == null) {
+            return false;
+        }
+        Futures.onSuccess(newest.done, on -> then.accept(on, newest.back));
+        return true;
+    }
+
+    void forget() {
+        entries.clear();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.lesson.Guidance;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.file.PanelTexts;
+import dev.vitrine.lesson.player.Player;
+import dev.vitrine.lesson.player.SnapshotFeed;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.run.PlayedLogs;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.ZoomLevel;
+import dev.vitrine.ui.theme.Palette;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// Draws the stage of a lesson for its hand-out, as the lesson view shows it: with the contents of
+/// records, and only with labels that the lesson has explained.
+public final class LessonStage {
+    private final StillSnapshots snapshots;
+    private final PanelTexts texts;
+    private final StageLayout layout = new StageLayout();
+
+    /// Null for all labels.
+    private final @Nullable Set<Term> terms;
+
+    private @Nullable Subject selected;
+    private Guidance guidance = Guidance.NONE;
+
+    /// @param feed has all events of the player's cluster
+    /// @param texts in the language of the lesson
+    public LessonStage(Player player, SnapshotFeed feed, PanelTexts texts) {
+        this.snapshots = new StillSnapshots(player, feed);
+        this.texts = texts;
+        List<Term> known = player.lesson().knows();
+        this.terms = known == null ? null : EnumSet.noneOf(Term.class);
+        if (known != null && terms != null) {
+            terms.addAll(known);
+        }
+        layout.setContents(PlayedLogs.contents(player));
+        layout.setReceived(player.workload().history()::newest);
+    }
+
+    /// A step has begun. Its terms are explained from now on.
+    public void begin(Step step) {
+        guidance = step.guidance();
+        if (terms != null) {
+            terms.addAll(step.guidance().introduces());
+        }
+    }
+
+    /// A step points at things.
+    public void follow(ViewDirective.Resolved aim) {
+        if (aim.selected() != null) {
+            // A group that the lesson asks about is shown in full, also in the next steps.
+            selected = aim.selected() instanceof Subject.OfGroup ? aim.selected() : null;
+        }
+    }
+
+    /// The state for the next picture. For the player's thread.
+    public Snapshot now() {
+        return snapshots.next(snapshots.varies(guidance));
+    }
+
+    private Drawing drawAt(Snapshot snapshot, Palette palette, double width, double height) {
+        layout.setOptions(
+                new StageOptions(
+                        true, terms == null ? EnumSet.allOf(Term.class) : terms, List.of(), texts));
+        DrawingInput input =
+                new DrawingInput(
+                        snapshot,
+                        StillSnapshots.laterMs(snapshot),
+                        width,
+                        height,
+                        0,
+                        selected,
+                        palette);
+        FontMeasure measure = new FontMeasure();
+        Drawing drawn = layout.draw(input, measure);
+        for (int again = 1; again < PlayedLogs.DRAWINGS_MAX; again++) {
+            Drawing next = layout.draw(input, measure);
+            if (next.equals(drawn)) {
+                return next;
+            }
+            drawn = next;
+        }
+        return drawn;
+    }
+
+    /// Draws the cluster for paper, where pale texts are hard to read: nothing is dimmed. For the
+    /// JavaFX thread.
+    ///
+    /// @param heights the first one is taken at which the contents of records have room; if they
+    ///   never have, the very first
+    public Drawing draw(Snapshot snapshot, Palette palette, double width, double... heights) {
+        for (double height : heights) {
+            Drawing drawing = drawAt(snapshot, palette, width, height);
+            if (layout.level() == ZoomLevel.RECORDS) {
+                return drawing;
+            }
+        }
+        return drawAt(snapshot, palette, width, heights[0]);
+    }
+}

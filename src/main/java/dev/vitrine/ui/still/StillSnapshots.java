@@ -1,0 +1,183 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.lesson.Guidance;
+import dev.vitrine.lesson.challenge.Activity;
+import dev.vitrine.lesson.file.PanelTexts;
+import dev.vitrine.lesson.player.Player;
+import dev.vitrine.lesson.player.SnapshotFeed;
+import dev.vitrine.live.DilatableClock;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.Workload;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The snapshots for still pictures of a lesson. They do not depend on how fast the computer is:
+/// the cluster has come to rest, and closed clients stay however long ago they closed.
+final class StillSnapshots {
+    /// How long nothing must change, in the cluster's time. With classroom timings, followers learn
+    /// the high watermark and consumers commit every half second.
+    private static final long QUIET_MS = 1_000;
+
+    /// The longest wait, in the cluster's time at its normal speed.
+    private static final long WAIT_MS_MAX = 6_000;
+
+    private static final long POLL_MS = 50;
+
+    /// After this time the stage has removed the signs that it shows only for a moment.
+    private static final Duration SIGNS_OVER = Duration.ofMinutes(1);
+
+    private final Player player;
+    private final SnapshotFeed feed;
+    private final DilatableClock clock;
+    private final Workload workload;
+    private final Activity activity;
+
+    /// The clients of the lesson, in the order in which they first came. Guarded by this object,
+    /// like the fields below.
+    private final Map<String, ClientView> clients = new LinkedHashMap<>();
+
+    private List<Object> progress = List.of();
+    private long changedAtMs;
+
+    /// @param feed has all events of the player's cluster
+    StillSnapshots(Player player, SnapshotFeed feed) {
+        this.player = player;
+        this.clock = player.cluster().clock();
+        this.workload = player.workload();
+        this.activity =
+                new Activity(player.cluster(), workload, player.timings(), PanelTexts.ENGLISH);
+        this.feed = feed;
+        feed.add(this::take);
+    }
+
+    /// The time at which to draw a snapshot.
+    static long laterMs(Snapshot snapshot) {
+        return snapshot.atMs() + SIGNS_OVER.toMillis();
+    }
+
+    private synchronized void take(Snapshot now) {
+        for (ClientView client : now.clients()) {
+            if (client.inApp()) {
+                clients.put(client.name(), client);
+            }
+        }
+        List<Object> next = progress(now);
+        if (!next.equals(progress)) {
+            progress = next;
+            changedAtMs = now.atMs();
+        }
+    }
+
+    /// Whether the state after a step differs from run to run: the step says so, or a producer
+    /// sends by itself.
+    boolean varies(Guidance step) {
+        return step.varies() || !workload.sendingProducers().isEmpty();
+    }
+
+    /// The state for a picture, as soon as the cluster is at rest. For the player's thread.
+    ///
+    /// @param varies from [#varies]; then the picture shows work in progress, without a wait
+    Snapshot next(boolean varies) {
+        long endMs = clock.nowMs() + WAIT_MS_MAX / clock.slowdown();
+        Snapshot now = feed.now();
+        try {
+            while (!varies && !isAtRest(now) && clock.nowMs() < endMs) {
+                player.awaitMore(POLL_MS);
+                now = feed.now();
+            }
+        } catch (InterruptedException e) {
+            // The next wait of the player ends the lesson.
+            Thread.currentThread().interrupt();
+        }
+        return withAllClients(now);
+    }
+
+    private boolean isAtRest(Snapshot now) {
+        if (clock.isPaused()) {
+            return true;
+        }
+        return isQuiet()
+                && !activity.isBusy(now)
+                && now.clients().stream().noneMatch(client -> isStarting(client, now));
+    }
+
+    /// Whether a consumer has not fetched or reached its group yet, or its first automatic commit
+    /// is still to come.
+    private boolean isStarting(ClientView client, Snapshot now) {
+        ConsumerPlan plan = workload.consumerPlan(client.name());
+        if (plan == null || !client.isHere()) {
+            return false;
+        }
+        GroupView group = now.group(plan.group());
+        if (group == null) {
+            return client.requests().keySet().stream()
+                    .noneMatch(api -> RequestApi.of(api) == RequestApi.FETCH);
+        }
+        return plan.commit() == ConsumerPlan.Commit.AUTO
+                && !group.lags().isEmpty()
+                && !group.isLagKnown();
+    }
+
+    private synchronized boolean isQuiet() {
+        return clock.nowMs() - changedAtMs >= QUIET_MS;
+    }
+
+    private synchronized Snapshot withAllClients(Snapshot now) {
+        Map<String, ClientView> all = new LinkedHashMap<>(clients);
+        now.clients().forEach(client -> all.put(client.name(), client));
+        return now.with(now.topics(), List.copyOf(all.values()), now.groups());
+    }
+
+    /// How far nodes, logs, clients and groups are.
+    private static List<Object> progress(Snapshot now) {
+        List<Object> parts = new ArrayList<>();
+        parts.add(now.controller());
+        for (NodeView node : now.nodes()) {
+            parts.add(node.state());
+            parts.add(node.fenced());
+        }
+        for (TopicView topic : now.topics()) {
+            // Consumers commit regularly, also when they have read nothing new.
+            if (!topic.internal()) {
+                topic.partitions().forEach(partition -> add(partition, parts));
+            }
+        }
+        for (ClientView client : now.clients()) {
+            if (client.inApp()) {
+                parts.add(client.isHere());
+                parts.add(Optional.ofNullable(client.produced()));
+                parts.add(Optional.ofNullable(client.consumed()));
+            }
+        }
+        for (GroupView group : now.groups()) {
+            parts.addAll(List.of(group.state(), group.members(), group.lags()));
+        }
+        return parts;
+    }
+
+    private static void add(PartitionView partition, List<Object> parts) {
+        parts.add(partition.leader());
+        parts.add(partition.isr());
+        for (ReplicaView log : partition.logs()) {
+            parts.addAll(
+                    List.of(
+                            log.logStartOffset(),
+                            log.highWatermark(),
+                            log.logEndOffset(),
+                            log.compactedTo()));
+        }
+    }
+}

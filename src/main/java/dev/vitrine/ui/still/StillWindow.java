@@ -1,0 +1,113 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.player.Player;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.ui.VitrineWindow;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.common.WindowPreferences.Look;
+import dev.vitrine.ui.common.WindowPreferences.Motion;
+import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.run.PlayedLogs;
+import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.workload.ConsumerHistory;
+
+import javafx.geometry.Bounds;
+import javafx.scene.Parent;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The window with its lesson view, never shown on a screen, for still pictures. It leaves out what
+/// differs between two runs: moving dots, ports, the order of records from several partitions, the
+/// sentence on what just happened, and the views beside the stage, which show times. On the JavaFX
+/// thread.
+final class StillWindow implements AutoCloseable {
+    private final VitrineWindow window;
+    private final RecordContents contents;
+    private final ConsumerHistory history;
+
+    /// @param library in the language of the lesson
+    StillWindow(Player player, LessonLibrary library, LessonScreenshots.Format format) {
+        WindowPreferences preferences = WindowPreferences.none();
+        preferences.size(format.width(), format.height());
+        preferences.look(format.theme() == Theme.DARK ? Look.DARK : Look.LIGHT);
+        preferences.motion(Motion.REDUCED);
+        window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
+        model().phrasesProperty().set(library.phrases());
+        model().glossaryProperty().set(library.glossary());
+        contents = PlayedLogs.contents(player);
+        history = player.workload().history();
+        window.showLessonView();
+    }
+
+    LessonModel model() {
+        return window.lesson();
+    }
+
+    /// Shows what a step points at.
+    void follow(ViewDirective.Resolved aim) {
+        window.layout().follow(aim);
+        window.layout().view().showPicture(null, false);
+    }
+
+    /// @param varies whether the stage differs from run to run
+    Screenshot picture(String name, Snapshot snapshot, boolean varies) {
+        hidePorts();
+        window.layout()
+                .setRecords(
+                        contents,
+                        (consumer, count, recordsMax) ->
+                                varies || readsOnePartition(consumer, snapshot)
+                                        ? history.newest(consumer, count, recordsMax)
+                                        : List.of());
+        Parent root = window.scene().getRoot();
+        for (int i = 0; i < PlayedLogs.DRAWINGS_MAX; i++) {
+            window.layout().show(snapshot, StillSnapshots.laterMs(snapshot));
+            root.applyCss();
+            root.layout();
+        }
+        return new Screenshot(
+                name, Picture.pixels(window.scene().snapshot(null)), varies ? stageArea() : null);
+    }
+
+    /// Records of several partitions arrive in any order.
+    private static boolean readsOnePartition(String consumer, Snapshot snapshot) {
+        ClientView client = snapshot.client(consumer);
+        return client != null
+                && snapshot.partitions().stream()
+                                .filter(partition ->
+                                        client.topics().contains(partition.id().topic()))
+                                .count()
+                        == 1;
+    }
+
+    private Box stageArea() {
+        // The parent scales the stage, and has whole pixels.
+        Parent stage = window.layout().stage().getParent();
+        Bounds area = stage.localToScene(stage.getLayoutBounds());
+        return new Box(area.getMinX(), area.getMinY(), area.getWidth(), area.getHeight());
+    }
+
+    private void hidePorts() {
+        Set<Term> known = model().termsProperty().get();
+        if (known != null && known.contains(Term.PORT)) {
+            Set<Term> others = new LinkedHashSet<>(known);
+            others.remove(Term.PORT);
+            model().termsProperty().set(others);
+        }
+    }
+
+    @Override
+    public void close() {
+        window.close();
+    }
+}

@@ -1,0 +1,44 @@
+package dev.vitrine.ui.common;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.ui.draw.TextStyle;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.stream.Stream;
+
+class ScaledRootTest {
+    @ParameterizedTest
+    @CsvSource({
+        "1, 1440, 900, 1",
+        "1.5, 1440, 900, 1.5",
+        "2, 1440, 900, 1.5",
+        "2, 1280, 720, 1.3333",
+        "2, 1920, 1080, 2",
+        "2, 3840, 2160, 2",
+        "2, 800, 480, 1"
+    })
+    void aSmallWindowIsEnlargedAsFarAsItsContentFits(
+            double wanted, double width, double height, double factor) {
+        assertThat(ScaledRoot.factor(wanted, 0, width, height))
+                .isCloseTo(factor, org.assertj.core.data.Offset.offset(0.001));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1280, 720", "1440, 900", "1920, 1080", "3840, 2160"})
+    void onAProjectorTheSmallestLetterIsAFiftiethOfTheWindow(double width, double height) {
+        double factor = ScaledRoot.factor(1, ScaledRoot.SMALLEST_LETTER, width, height);
+
+        assertThat(ScaledRoot.SMALLEST_LETTER * factor).isGreaterThanOrEqualTo(height / 50);
+        assertThat(width / factor).isGreaterThanOrEqualTo(880);
+    }
+
+    @Test
+    void noLetterOfADrawingIsSmaller() {
+        assertThat(Stream.of(TextStyle.values()).mapToDouble(TextStyle::size).min())
+                .hasValue(ScaledRoot.SMALLEST_LETTER);
+    }
+}

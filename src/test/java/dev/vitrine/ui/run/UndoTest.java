@@ -1,0 +1,47 @@
+package dev.vitrine.ui.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// Steps are taken back in the order in which they were asked for, whatever is done first.
+final class UndoTest {
+    private final Undo undo = new Undo();
+    private final List<String> takenBack = new ArrayList<>();
+
+    private CompletableFuture<Session> does(String text) {
+        CompletableFuture<Session> done = new CompletableFuture<>();
+        undo.does(done, new Undo.Step(text, _ -> {}));
+        return done;
+    }
+
+    private boolean takesBack() {
+        return undo.take((_, step) -> takenBack.add(step.text()));
+    }
+
+    @Test
+    void whatIsUnderWayIsTakenBackWhenItIsDone() {
+        CompletableFuture<Session> first = does("first");
+        CompletableFuture<Session> second = does("second");
+        first.complete(null);
+        assertThat(takesBack()).isTrue();
+        assertThat(takenBack).isEmpty();
+        second.complete(null);
+        assertThat(takenBack).containsExactly("second");
+        assertThat(takesBack()).isTrue();
+        assertThat(takenBack).containsExactly("second", "first");
+        assertThat(takesBack()).isFalse();
+    }
+
+    @Test
+    void whatFailedIsNotTakenBack() {
+        does("first").complete(null);
+        does("second").completeExceptionally(new IllegalStateException("It did not work."));
+        assertThat(takesBack()).isTrue();
+        assertThat(takenBack).containsExactly("first");
+    }
+}
