@@ -28,7 +28,7 @@ module dev.vitrine {
             com.fasterxml.jackson.databind;
     opens dev.vitrine.workload to
             com.fasterxml.jackson.databind;
-    opens dev.vitrine to
+    opens dev.vitrine.cli to
             info.picocli;
     opens dev.vitrine.ui to
             javafx.fxml,

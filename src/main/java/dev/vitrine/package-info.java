@@ -1,2 +1,2 @@
-/// The command line: `Main` and a class for each subcommand.
+/// The entry point, [Main]. The commands are in `cli`.
 package dev.vitrine;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vitrine.cli.VitrineCommand;
 import dev.vitrine.fault.Fault;
 
 import org.junit.jupiter.api.Test;
@@ -125,7 +126,7 @@ class DocsTest {
     @Test
     void readmesAndHelpSayWhoseBrokersTheyAre() throws IOException {
         StringWriter help = new StringWriter();
-        Main.run(new PrintWriter(help, true), new PrintWriter(help, true), "--help");
+        VitrineCommand.run(new PrintWriter(help, true), new PrintWriter(help, true), "--help");
         for (String text :
                 List.of(
                         Files.readString(Path.of("README.md")),
@@ -149,7 +150,7 @@ class DocsTest {
         for (String command : commands) {
             StringWriter out = new StringWriter();
             PrintWriter writer = new PrintWriter(out, true);
-            assertThat(Main.run(writer, writer, command, "--help")).isZero();
+            assertThat(VitrineCommand.run(writer, writer, command, "--help")).isZero();
             assertThat(out.toString()).contains("vitrine " + command);
         }
     }
@@ -158,7 +159,7 @@ class DocsTest {
     void helpOfServeNamesEveryFault() {
         StringWriter out = new StringWriter();
         PrintWriter writer = new PrintWriter(out, true);
-        assertThat(Main.run(writer, writer, "serve", "--help")).isZero();
+        assertThat(VitrineCommand.run(writer, writer, "serve", "--help")).isZero();
         List<String> words = List.of(out.toString().split("[\\s,]+"));
         assertThat(Fault.verbs().stream().filter(verb -> !words.contains(verb)))
                 .as("faults without an example in the help of Serve")

@@ -1,0 +1,189 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.lesson.Quantity;
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.json.LessonFileException;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// `answers FILE...`: one table of what a class predicted.
+@Command(
+        name = "answers",
+        description =
+                "Print what a class predicted: for each question how many answers were right, and"
+                    + " the most common wrong answer. Students save the files in the window. A file"
+                    + " has the student's first answer to each question. Files with a mistake are"
+                    + " left out; then the exit code is 1.")
+final class Answers implements Callable<Integer> {
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
+    @Parameters(arity = "1..*", paramLabel = "FILE", description = "The files of the students.")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = "--lesson",
+            paramLabel = "FILE",
+            description =
+                    "A lesson of your own, with its translations in the folders beside it. Files of"
+                            + " older versions need it to count an answer as the same in all"
+                            + " languages. May be repeated.")
+    private List<Path> lessons = new ArrayList<>();
+
+    @Spec private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        for (Path file : Stream.concat(files.stream(), lessons.stream()).toList()) {
+            if (!Files.isRegularFile(file)) {
+                throw new CommandException("there is no file " + file);
+            }
+        }
+        List<AnswerSheet> sheets = new ArrayList<>();
+        List<String> mistakes = new ArrayList<>();
+        for (Path file : files) {
+            try {
+                sheets.add(AnswerSheet.read(file));
+            } catch (LessonFileException e) {
+                mistakes.add(printable(String.valueOf(e.getMessage())));
+            }
+        }
+        PrintWriter err = spec.commandLine().getErr();
+        if (mistakes.size() == files.size()) {
+            mistakes.forEach(err::println);
+            return ExitCodes.REJECTED;
+        }
+        try {
+            print(students(sheets));
+        } catch (LessonFileException e) {
+            err.println(printable(String.valueOf(e.getMessage())));
+            return ExitCodes.REJECTED;
+        }
+        mistakes.forEach(mistake -> err.println("Left out: " + mistake));
+        return mistakes.isEmpty() ? 0 : ExitCodes.FAILED;
+    }
+
+    /// @throws LessonFileException if a lesson has a mistake
+    private SchoolClass students(List<AnswerSheet> sheets) {
+        List<AnswerSheet.Entry> all =
+                sheets.stream().flatMap(sheet -> sheet.answers().stream()).toList();
+        ChoiceNumbers numbers = new ChoiceNumbers();
+        all.forEach(numbers::add);
+        lessons.forEach(numbers::add);
+        LessonLibrary shipped = LessonLibrary.shipped(LessonLibrary.ENGLISH);
+        all.stream()
+                .filter(answer -> !answer.hasChoice())
+                .map(AnswerSheet.Entry::lesson)
+                .distinct()
+                .flatMap(id -> shipped.find(id).stream())
+                .forEach(lesson -> addIfValid(numbers, lesson));
+        SchoolClass students = new SchoolClass();
+        for (AnswerSheet sheet : sheets) {
+            students.add(
+                    new AnswerSheet(
+                            sheet.name(),
+                            sheet.answers().stream().map(numbers::complete).toList()));
+        }
+        return students;
+    }
+
+    private static void addIfValid(ChoiceNumbers numbers, Path shipped) {
+        try {
+            numbers.add(shipped);
+        } catch (LessonFileException e) {
+            // Nobody asked for this lesson. Its answers count by their texts.
+        }
+    }
+
+    private static String line(String step, QuestionTally asked) {
+        String line =
+                "  %-5s %3d of %-3d %s"
+                        .formatted(
+                                printable(step),
+                                asked.right(),
+                                asked.all(),
+                                printable(asked.question()));
+        List<String> wrong =
+                asked.wrong().stream()
+                        .map(each -> "%s (%d)".formatted(printable(each.answer()), each.students()))
+                        .toList();
+        if (wrong.isEmpty()) {
+            return line;
+        }
+        String often =
+                asked.mayCountApart()
+                        ? "wrong answers in several languages: " + String.join("; ", wrong)
+                        : "most common wrong answer: " + wrong.getFirst();
+        return "%s%n%16s %s".formatted(line, "", often);
+    }
+
+    private void print(SchoolClass students) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("Answers of " + Quantity.of(students.sheets().size(), "student"));
+        Map<String, Map<String, QuestionTally>> tallies = byLesson(students.sheets());
+        tallies.forEach((lesson, questions) -> {
+            out.println();
+            out.println(printable(lesson));
+            questions.forEach((step, asked) -> out.println(line(step, asked)));
+        });
+        List<String> remarks = new ArrayList<>(students.remarks());
+        if (tallies.values().stream()
+                .flatMap(questions -> questions.values().stream())
+                .anyMatch(QuestionTally::mayCountApart)) {
+            remarks.add(
+                    "Files of an older version have only the text of an answer. To count it as the"
+                            + " same in all languages, add --lesson with the lesson's file.");
+        }
+        if (!remarks.isEmpty()) {
+            out.println();
+            remarks.forEach(remark -> out.println(printable(remark)));
+        }
+        out.flush();
+    }
+
+    /// The questions of each lesson, by the number of their step.
+    private static Map<String, Map<String, QuestionTally>> byLesson(List<AnswerSheet> sheets) {
+        Map<String, Map<String, QuestionTally>> lessons = new LinkedHashMap<>();
+        for (AnswerSheet sheet : sheets) {
+            for (AnswerSheet.Entry each : sheet.answers()) {
+                lessons.computeIfAbsent(
+                                each.lesson(),
+                                _ -> new TreeMap<>(Comparator.comparing(Answers::inOrder)))
+                        .computeIfAbsent(each.step(), _ -> new QuestionTally(each.question()))
+                        .add(each);
+            }
+        }
+        return lessons;
+    }
+
+    /// `1.10` comes after `1.9`.
+    private static String inOrder(String step) {
+        return NUMBER.matcher(step)
+                .replaceAll(digits -> "%9s".formatted(digits.group()).replace(' ', '0'));
+    }
+
+    /// Control characters in a file must not control the terminal.
+    private static String printable(String text) {
+        return text.codePoints()
+                .map(c -> Character.isISOControl(c) ? ' ' : c)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+    }
+}

@@ -1,0 +1,71 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.file.AnswerSheet.Entry;
+import dev.vitrine.lesson.file.LessonLibrary;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Finds the number of a chosen answer by its text. Files of older versions have only the text, in
+/// the student's language.
+final class ChoiceNumbers {
+    private record Text(String lesson, String step, String answer) {}
+
+    private final Map<Text, Integer> numbers = new HashMap<>();
+
+    /// Learns from an answer that has both.
+    void add(Entry answer) {
+        if (answer.hasChoice()) {
+            numbers.putIfAbsent(textOf(answer), answer.choice());
+        }
+    }
+
+    /// Learns the answers of a lesson, in all languages that the folder of its file has.
+    ///
+    /// @throws dev.vitrine.lesson.json.LessonFileException if one of these files has a mistake
+    void add(Path lesson) {
+        LessonLibrary folder =
+                new LessonLibrary(
+                        lesson.toAbsolutePath().resolveSibling(""), LessonLibrary.ENGLISH);
+        folder.languages().forEach(language -> add(folder.in(language).read(lesson)));
+    }
+
+    private void add(Lesson lesson) {
+        for (int chapter = 1; chapter <= lesson.chapters().size(); chapter++) {
+            List<Lesson.Step> steps = lesson.chapters().get(chapter - 1).steps();
+            for (int step = 1; step <= steps.size(); step++) {
+                if (steps.get(step - 1).question() instanceof Question.OfChoice asked) {
+                    add(lesson.id(), chapter + "." + step, asked.choices());
+                }
+            }
+        }
+    }
+
+    private void add(String lesson, String step, List<Question.Choice> choices) {
+        for (int i = 0; i < choices.size(); i++) {
+            numbers.putIfAbsent(new Text(lesson, step, choices.get(i).text()), i + 1);
+        }
+    }
+
+    /// The answer with the number of its choice, if that is known.
+    Entry complete(Entry answer) {
+        Integer choice = answer.hasChoice() ? null : numbers.get(textOf(answer));
+        return choice == null
+                ? answer
+                : new Entry(
+                        answer.lesson(),
+                        answer.step(),
+                        answer.question(),
+                        answer.answer(),
+                        choice,
+                        answer.isRight());
+    }
+
+    private static Text textOf(Entry answer) {
+        return new Text(answer.lesson(), answer.step(), answer.answer());
+    }
+}

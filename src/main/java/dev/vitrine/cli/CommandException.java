@@ -1,0 +1,18 @@
+package dev.vitrine.cli;
+
+/// A command cannot be run with these arguments. The message is one sentence for the user.
+final class CommandException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    CommandException(String sentence) {
+        super(sentence);
+    }
+
+    /// @throws CommandException if the value of an option is not in its range
+    static void checkRange(String option, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new CommandException(
+                    option + " must be from " + min + " to " + max + ", not " + value);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.player.Player;
+import dev.vitrine.lesson.player.SnapshotFeed;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SvgPainter;
+import dev.vitrine.ui.handout.Figure;
+import dev.vitrine.ui.handout.HandoutPage;
+import dev.vitrine.ui.handout.LessonTranscript;
+import dev.vitrine.ui.still.LessonStage;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Theme;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/// `handout LESSON`: a lesson as one HTML file for students.
+@Command(
+        name = "handout",
+        description =
+                "Write a lesson as one HTML file for students: its texts, questions and pictures,"
+                        + " and the answers folded away. It can be read on a phone and printed."
+                        + " Plays the lesson first, because the run gives the answers.",
+        sortOptions = false)
+final class Handout implements Callable<Integer> {
+    private static final Path STANDARD_OUTPUT = Path.of("-");
+
+    /// On A4 paper its texts are still readable.
+    private static final double WIDTH = 1_000;
+
+    /// Around the content of a picture.
+    private static final double MARGIN = 8;
+
+    /// More partitions need more height.
+    private static final double[] HEIGHTS = {460, 520, 580, 640, 700, 760, 820};
+
+    @Parameters(
+            paramLabel = "LESSON",
+            description = "The lesson's file, or its id as the command lessons lists it.")
+    private String lesson = "";
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description =
+                    "The file to write; - is standard output. An existing file is replaced."
+                            + " Default: the lesson's id with the ending .html, in this folder.")
+    private @Nullable Path output;
+
+    @Mixin private LanguageOption in = new LanguageOption();
+
+    @Spec private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Path file = in.file(lesson);
+        Lesson parsed = in.read(file);
+        if (parsed.isChallenge()) {
+            throw new CommandException(
+                    lesson + " is a challenge, and a hand-out needs a lesson with steps");
+        }
+        Path to = output == null ? Path.of(parsed.id() + ".html") : output;
+        check(file, to);
+        HeadlessDrawing.start();
+        EventHub hub = new EventHub();
+        try (SnapshotFeed feed = new SnapshotFeed(hub);
+                Player player = Player.open(parsed, parsed.timings(), hub, config -> config)) {
+            LessonTranscript transcript =
+                    new LessonTranscript(
+                            parsed, new SvgStage(new LessonStage(player, feed, in.texts())));
+            player.setHurrying(true);
+            Outcome outcome = player.play(transcript);
+            PrintWriter err = spec.commandLine().getErr();
+            if (!outcome.broken().isEmpty()) {
+                err.println("There is no hand-out: the lesson stopped: " + outcome.broken());
+                return ExitCodes.FAILED;
+            }
+            for (FactResult wrong : outcome.wrong()) {
+                err.println(TextLesson.wrong(wrong));
+            }
+            write(
+                    HandoutPage.of(
+                            parsed, transcript, in.library().glossary(), in.library().language()),
+                    to);
+        }
+        return 0;
+    }
+
+    private void check(Path lessonFile, Path to) {
+        if (output == null && Files.exists(to)) {
+            throw new CommandException(to + " exists already; -o " + to + " replaces it");
+        }
+        try {
+            if (Files.exists(to) && Files.isSameFile(lessonFile, to)) {
+                throw new CommandException("the hand-out would overwrite the lesson " + to);
+            }
+        } catch (IOException e) {
+            throw new CommandException(to + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private void write(String page, Path to) {
+        PrintWriter out = spec.commandLine().getOut();
+        if (to.equals(STANDARD_OUTPUT)) {
+            out.print(page);
+            out.flush();
+            return;
+        }
+        try {
+            Path folder = to.toAbsolutePath().getParent();
+            if (folder != null) {
+                Files.createDirectories(folder);
+            }
+            Files.writeString(to, page);
+        } catch (IOException e) {
+            throw new CommandException(to + " cannot be written: " + e.getMessage());
+        }
+        out.println("The hand-out is in " + to);
+    }
+
+    /// Draws the stage in the light theme.
+    private record SvgStage(LessonStage stage) implements LessonTranscript.Stage {
+        @Override
+        public void begin(Step step) {
+            stage.begin(step);
+        }
+
+        @Override
+        public void follow(ViewDirective.Resolved aim) {
+            stage.follow(aim);
+        }
+
+        @Override
+        public Figure draw(String caption) {
+            Palette palette = Theme.LIGHT.palette();
+            Snapshot now = stage.now();
+            Drawing drawing = HeadlessDrawing.of(() -> stage.draw(now, palette, WIDTH, HEIGHTS));
+            return new Figure(
+                    caption, SvgPainter.of(drawing, palette, Ink.STAGE, caption), content(drawing));
+        }
+
+        /// Without the empty margin, a picture has larger letters on a phone.
+        private static Box content(Drawing drawing) {
+            Box used =
+                    Box.union(drawing.shapes().stream().map(Shape::bounds).toList()).inset(-MARGIN);
+            return Box.around(
+                    Math.max(0, used.x()),
+                    Math.max(0, used.y()),
+                    Math.min(drawing.width(), used.right()),
+                    Math.min(drawing.height(), used.bottom()),
+                    0);
+        }
+    }
+}

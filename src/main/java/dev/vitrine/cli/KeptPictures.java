@@ -1,0 +1,125 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.lesson.Quantity;
+import dev.vitrine.live.FileErrors;
+import dev.vitrine.live.RetriedFiles;
+import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.draw.PictureDifference;
+import dev.vitrine.ui.still.Screenshot;
+
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import javax.imageio.ImageIO;
+
+/// The pictures that `play --shots` once wrote to a folder. Compares those of a new run with them,
+/// and never changes them. If `2.3.png` differs, `2.3.actual.png` and `2.3.difference.png` are
+/// written beside it.
+final class KeptPictures {
+    private static final String PNG = ".png";
+    private static final Pattern NAME = Pattern.compile("\\d+\\.\\d+(-[a-z]+)?\\.png");
+
+    private final Path folder;
+
+    /// The files that no new picture was compared with so far.
+    private final Set<Path> open = new TreeSet<>();
+
+    private final List<String> differences = new ArrayList<>();
+    private int compared;
+    private int withoutStage;
+
+    /// @throws CommandException if the folder has no pictures
+    KeptPictures(Path folder) {
+        this.folder = folder;
+        if (Files.isDirectory(folder)) {
+            try (Stream<Path> files = Files.list(folder)) {
+                files.filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
+                        .forEach(open::add);
+            } catch (IOException e) {
+                throw new CommandException(folder + " cannot be read: " + FileErrors.reason(e));
+            }
+        }
+        if (open.isEmpty()) {
+            throw new CommandException(
+                    "there are no pictures in " + folder + " to compare with; --shots writes them");
+        }
+    }
+
+    void compare(Screenshot taken) {
+        String name = taken.name();
+        Path file = folder.resolve(name + PNG);
+        Path actualFile = folder.resolve(name + ".actual" + PNG);
+        Path differenceFile = folder.resolve(name + ".difference" + PNG);
+        compared++;
+        withoutStage += taken.varying() == null ? 0 : 1;
+        try {
+            RetriedFiles.delete(actualFile);
+            RetriedFiles.delete(differenceFile);
+            String wrong =
+                    open.remove(file) ? difference(file, taken, differenceFile) : "is missing";
+            if (!wrong.isEmpty()) {
+                Picture.write(taken.picture(), actualFile);
+                differences.add(
+                        file
+                                + " "
+                                + wrong
+                                + ". The new picture is "
+                                + actualFile.getFileName()
+                                + ".");
+            }
+        } catch (IOException e) {
+            throw new CommandException(
+                    "cannot write the difference to " + folder + ": " + FileErrors.reason(e));
+        }
+    }
+
+    /// What is wrong with a kept picture, as the end of a sentence; empty for nothing.
+    private static String difference(Path file, Screenshot taken, Path differenceFile)
+            throws IOException {
+        BufferedImage actual = taken.picture();
+        BufferedImage kept;
+        try {
+            kept = ImageIO.read(file.toFile());
+        } catch (IOException e) {
+            return "cannot be read: " + FileErrors.reason(e);
+        }
+        if (kept == null) {
+            return "is not a picture";
+        }
+        if (!size(kept).equals(size(actual))) {
+            return "was written with --size " + size(kept) + ", not " + size(actual);
+        }
+        PictureDifference difference = PictureDifference.of(kept, actual, taken.varying());
+        if (!difference.isVisible()) {
+            return "";
+        }
+        Picture.write(difference.picture(), differenceFile);
+        return "differs in " + difference.pixels() + " pixels: see " + differenceFile.getFileName();
+    }
+
+    private static String size(BufferedImage picture) {
+        return picture.getWidth() + "x" + picture.getHeight();
+    }
+
+    /// What was compared: `12 pictures, 2 of them without the stage`.
+    String summary() {
+        return Quantity.of(compared, "picture")
+                + (withoutStage == 0 ? "" : ", " + withoutStage + " of them without the stage");
+    }
+
+    /// One line for each picture that differs, is missing or is left over. Call it after the run.
+    List<String> differences() {
+        List<String> all = new ArrayList<>(differences);
+        open.forEach(
+                file -> all.add(file + " is left over: the lesson did not take this picture."));
+        return all;
+    }
+}

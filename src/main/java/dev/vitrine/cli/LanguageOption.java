@@ -1,0 +1,78 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.file.PanelTexts;
+import dev.vitrine.text.Texts;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/// The option `--language` of all commands that show lessons.
+final class LanguageOption {
+    @Option(
+            names = {"--language", "--lang"},
+            paramLabel = "CODE",
+            description =
+                    "The language of the lesson, as two letters (default: the system's language)."
+                            + " Texts without a translation stay in English.")
+    private @Nullable String language;
+
+    /// Null without the option.
+    @Nullable String typed() {
+        return language;
+    }
+
+    /// The lessons that are part of the application.
+    LessonLibrary library() {
+        String chosen = language == null ? LessonLibrary.ofSystem() : language;
+        LessonLibrary library = LessonLibrary.shipped(chosen);
+        if (!library.languages().contains(chosen)) {
+            throw new CommandException(
+                    "there are no lessons in \""
+                            + chosen
+                            + "\"; available languages: "
+                            + String.join(", ", library.languages()));
+        }
+        return library;
+    }
+
+    /// Finds a lesson by the path of its file or by its id.
+    Path file(String lesson) {
+        try {
+            Path asFile = Path.of(lesson);
+            if (Files.isRegularFile(asFile)) {
+                return asFile;
+            }
+        } catch (InvalidPathException e) {
+            // No file can have this name on this system.
+        }
+        LessonLibrary library = library();
+        return library.find(lesson)
+                .orElseThrow(() ->
+                        new CommandException(
+                                "there is no lesson \""
+                                        + lesson
+                                        + "\""
+                                        + library.nearest(lesson)
+                                                .map(near -> "; did you mean " + near + "?")
+                                                .orElse(", and no file of that name")));
+    }
+
+    /// The texts of the stage. From now on all pictures are in the language of the lesson.
+    PanelTexts texts() {
+        LessonLibrary library = library();
+        PanelTexts texts = library.phrases();
+        Texts.use(library.language(), texts.translations(), library.sentences());
+        return texts;
+    }
+
+    Lesson read(Path lesson) {
+        return library().open(lesson);
+    }
+}

@@ -1,0 +1,247 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.fault.TimeCommand;
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Quantity;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.Wait;
+import dev.vitrine.lesson.file.ChallengeSolution;
+import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.lesson.player.Player;
+import dev.vitrine.lesson.player.Report;
+import dev.vitrine.lesson.player.SnapshotFeed;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.still.LessonScreenshots;
+import dev.vitrine.ui.still.Screenshot;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// `play FILE or ID`: a lesson, without a window as a page of text.
+@Command(name = "play", description = "Play a lesson.", sortOptions = false)
+final class Play implements Callable<Integer> {
+    private static final int PATIENCE_MAX = (int) (Wait.WITHIN_MS_MAX / 1_000);
+
+    @Parameters(
+            paramLabel = "LESSON",
+            description = "The lesson's file, or its id as the command lessons lists it.")
+    private String lesson = "";
+
+    @Option(names = "--headless", description = "Play as text, without a window.")
+    private boolean headless;
+
+    @Option(
+            names = "--check",
+            description = "Exit with code 1 if a fact does not hold, and say which one.")
+    private boolean check;
+
+    @Mixin private PictureOptions pictures = new PictureOptions();
+
+    @Option(
+            names = "--report",
+            paramLabel = "FILE",
+            description = "Write the result of every fact to a JSON file.")
+    private @Nullable Path report;
+
+    @Option(
+            names = "--timings",
+            paramLabel = "PRESET",
+            description =
+                    "classroom (timeouts about ten times shorter than Kafka's) or production"
+                            + " (Kafka's own timeouts). Default: the lesson's own setting.")
+    private @Nullable TimingPreset timings;
+
+    @Option(
+            names = "--patience",
+            paramLabel = "SECONDS",
+            description =
+                    "Without a window: wait at most this long for each condition. Default: as the"
+                            + " lesson says.")
+    private int patience = PATIENCE_MAX;
+
+    @Option(
+            names = "--solution",
+            paramLabel = "FILE",
+            description =
+                    "Without a window: test a challenge with the settings of this JSON file."
+                            + " Default: the solution of the challenge.")
+    private @Nullable Path solution;
+
+    @Option(
+            names = "--speed",
+            paramLabel = "N",
+            description =
+                    "The speed of the cluster's time: 1 is real time, 0.1 is ten times slower."
+                            + " Default: 1 in a window; without one, idle time is skipped.")
+    private @Nullable Double speed;
+
+    @Mixin private LanguageOption in = new LanguageOption();
+
+    @Spec private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Path file = in.file(lesson);
+        Lesson parsed = in.read(file);
+        int slowdown = slowdown();
+        if (opensWindow()) {
+            WindowLauncher.open(file, timings, slowdown, in.typed());
+            return 0;
+        }
+        CommandException.checkRange("--patience", patience, 1, PATIENCE_MAX);
+        PrintWriter out = spec.commandLine().getOut();
+        TextLesson text = new TextLesson(out, solution == null ? null : solution(parsed, solution));
+        KeptPictures kept = pictures.kept();
+        Outcome outcome =
+                pictures.areWanted() ? playWithPictures(parsed, text, kept) : play(parsed, text);
+        write(outcome);
+        boolean isWrong = check && !outcome.passed();
+        if (isWrong) {
+            printWrong(outcome);
+        }
+        boolean differs = kept != null && printDifferences(kept);
+        return isWrong || differs ? ExitCodes.FAILED : 0;
+    }
+
+    private Outcome play(Lesson parsed, TextLesson text) throws InterruptedException {
+        try (Player player = open(parsed, text, new EventHub(), config -> config)) {
+            return player.play(text);
+        }
+    }
+
+    private Outcome playWithPictures(Lesson parsed, TextLesson text, @Nullable KeptPictures kept)
+            throws InterruptedException {
+        LessonScreenshots.Format format = pictures.format();
+        pictures.prepareFolder();
+        in.texts();
+        HeadlessDrawing.start();
+        Consumer<Screenshot> take = pictures::write;
+        EventHub hub = new EventHub();
+        try (SnapshotFeed feed = new SnapshotFeed(hub);
+                Player player = open(parsed, text, hub, ClusterConfig::repeatable);
+                LessonScreenshots screenshots =
+                        new LessonScreenshots(
+                                text,
+                                player,
+                                feed,
+                                in.library(),
+                                format,
+                                kept == null ? take : take.andThen(kept::compare))) {
+            return player.play(screenshots);
+        }
+    }
+
+    private Player open(
+            Lesson parsed, TextLesson text, EventHub hub, UnaryOperator<ClusterConfig> adjust) {
+        TimingPreset chosen = timings == null ? parsed.timings() : timings;
+        text.open(parsed, chosen.word());
+        Player player = Player.open(parsed, chosen, hub, adjust);
+        player.cluster().clock().setSlowdown(slowdown());
+        player.setHurrying(speed == null);
+        player.setWaitMsMax(patience * 1_000L);
+        return player;
+    }
+
+    /// @return whether there are any
+    private boolean printDifferences(KeptPictures kept) {
+        List<String> differences = kept.differences();
+        if (differences.isEmpty()) {
+            spec.commandLine().getOut().println("Compared " + kept.summary() + ": no difference.");
+        }
+        differences.forEach(spec.commandLine().getErr()::println);
+        return !differences.isEmpty();
+    }
+
+    private static Map<String, String> solution(Lesson lesson, Path file) {
+        if (lesson.challenge() == null) {
+            throw new CommandException(
+                    "--solution needs a challenge, and this is a lesson of steps");
+        }
+        if (!Files.isRegularFile(file)) {
+            throw new CommandException("there is no file " + file);
+        }
+        try {
+            return ChallengeSolution.read(file, lesson.challenge());
+        } catch (LessonFileException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Options that check or write something play the lesson as text.
+    private boolean opensWindow() {
+        if (pictures.areWanted() || headless || check || report != null || solution != null) {
+            return false;
+        }
+        Optional<String> missing = Display.missing();
+        missing.ifPresent(why ->
+                spec.commandLine().getOut().println(why + ", so the lesson plays here as text."));
+        return missing.isEmpty();
+    }
+
+    private void printWrong(Outcome outcome) {
+        PrintWriter err = spec.commandLine().getErr();
+        List<FactResult> wrong = outcome.wrong();
+        for (FactResult each : wrong) {
+            if (each.reached()) {
+                err.println(TextLesson.wrong(each));
+            }
+        }
+        if (!outcome.broken().isEmpty()) {
+            long missed = wrong.stream().filter(each -> !each.reached()).count();
+            String when =
+                    missed == 0
+                            ? ""
+                            : " before " + Quantity.of(missed, "fact") + " could be checked";
+            err.printf("The lesson stopped%s: %s.%n", when, outcome.broken());
+        }
+        err.flush();
+    }
+
+    private int slowdown() {
+        if (speed == null) {
+            return 1;
+        }
+        long times = speed > 0 ? Math.round(1 / speed) : 0;
+        if (speed > 1 || times < 1 || times > TimeCommand.SLOWDOWN_MAX) {
+            throw new CommandException(
+                    "--speed must be between 1 and 1/"
+                            + TimeCommand.SLOWDOWN_MAX
+                            + ", not "
+                            + speed);
+        }
+        return (int) times;
+    }
+
+    private void write(Outcome outcome) {
+        if (report == null) {
+            return;
+        }
+        try {
+            Report.write(outcome, report);
+        } catch (IOException e) {
+            throw new CommandException("the report cannot be written: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.fault.FaultSyntaxException;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.action.ActionExecutor;
+import dev.vitrine.lesson.action.ClusterLogs;
+import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.DilatableClock;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.recording.Recorder;
+import dev.vitrine.workload.Auditor;
+import dev.vitrine.workload.Workload;
+import dev.vitrine.workload.WorkloadException;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// A cluster without a window: prints `READY bootstrap=…` once it serves, then carries out the
+/// actions it reads from standard input, one a line, and answers each on a line.
+///
+/// The end of standard input is not the end of the cluster; `quit` and SIGTERM are.
+@Command(
+        name = "serve",
+        description = "Run a cluster without a window.",
+        modelTransformer = ServeHelp.class,
+        sortOptions = false)
+final class Serve implements Callable<Integer> {
+    private static final int BROKERS_DEFAULT = 3;
+
+    /// How long the cluster may need until every broker is ready.
+    private static final Duration READY_MAX = Duration.ofSeconds(30);
+
+    /// How long an action may need to take effect. A broker that stops cleanly first hands over its
+    /// partitions.
+    private static final Duration ACTION_MAX = Duration.ofSeconds(60);
+
+    /// How long the process may wait for the cluster to stop.
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
+
+    /// How long a line of standard input may be.
+    private static final int LINE_CHARS_MAX = 10_000;
+
+    @Option(
+            names = "--brokers",
+            paramLabel = "N",
+            description =
+                    "The number of brokers, 1 to 9 (default: as many as --data has, otherwise 3).")
+    private @Nullable Integer brokers;
+
+    @Option(
+            names = "--port",
+            paramLabel = "P",
+            defaultValue = "19092",
+            description =
+                    "The port of the first broker; broker i listens on P+i-1 (default: 19092). With"
+                            + " 0 the system chooses.")
+    private int port;
+
+    @Option(
+            names = "--racks",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "The racks of the brokers (broker.rack), in order. Brokers beyond the last name"
+                            + " have no rack.")
+    private List<String> racks = List.of();
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description =
+                    "The folder in which the cluster stores its data and finds it again (default: a"
+                            + " temporary folder).")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "A Kafka setting for all brokers. You can repeat this option.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(
+            names = "--record",
+            paramLabel = "FILE",
+            description =
+                    "Record the run in a new file. To look at it later: vitrine FILE. The file is"
+                        + " saved every half second, so it survives a crash. Recording ends at 1 GB"
+                        + " or 20 million events; after 256 MB the bytes of requests and records"
+                        + " are left out.")
+    private @Nullable Path record;
+
+    @Spec private CommandSpec spec;
+
+    private final CountDownLatch quit = new CountDownLatch(1);
+
+    /// Everything is closed.
+    private final CountDownLatch ended = new CountDownLatch(1);
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (data != null && data.toString().isEmpty()) {
+            throw new CommandException("--data needs the name of a folder");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        ClusterConfig config =
+                (brokers == null
+                                ? ClusterConfig.ofBrokers(BROKERS_DEFAULT)
+                                : ClusterConfig.ofBrokers(brokers).withRolesAsked())
+                        .withBasePort(port)
+                        .withSettings(settings)
+                        .withRacks(racks);
+        EventHub hub = new EventHub();
+        try (Recorder recorder = record == null ? null : Recorder.begin(record, hub, this::warn);
+                Cluster cluster =
+                        Cluster.start(
+                                Optional.ofNullable(data).map(config::withDataDir).orElse(config),
+                                hub);
+                Workload workload = new Workload(cluster::bootstrap, cluster.clientClock(), hub);
+                Auditor auditor = recorder == null ? null : record(recorder, cluster, workload)) {
+            cluster.notices().forEach(this::warn);
+            for (String name : config.settingsWithoutEffect()) {
+                warn(name + " is a Kafka setting that has no effect in Vitrine");
+            }
+            cluster.awaitReady(READY_MAX);
+            out.println("READY bootstrap=" + cluster.bootstrap());
+            ActionExecutor executor =
+                    new ActionExecutor(cluster, workload, TimingPreset.PRODUCTION);
+            Thread.ofVirtual()
+                    .name("actions")
+                    .start(() -> readActions(executor, cluster.clock(), out));
+            Runtime.getRuntime().addShutdownHook(new Thread(this::quit, "vitrine-quit"));
+            quit.await();
+            return 0;
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    /// Records everything that is not in the events: frames, record batches and the ledger.
+    ///
+    /// @return the auditor, which finds lost records for the ledger
+    private static Auditor record(Recorder to, Cluster cluster, Workload workload) {
+        cluster.keepFrames(true);
+        cluster.captureBytes(to::add);
+        workload.journal(to::add);
+        Auditor auditor = new Auditor(workload, new ClusterLogs(cluster, workload));
+        to.show(auditor::observe);
+        return auditor;
+    }
+
+    /// Runs when the process receives a signal. Closes the cluster first and the recording last.
+    private void quit() {
+        quit.countDown();
+        try {
+            if (!ended.await(CLOSE_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+                warn("the cluster did not stop within " + CLOSE_MAX.toSeconds() + " s");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void warn(String sentence) {
+        spec.commandLine().getErr().println(sentence + ".");
+    }
+
+    private void readActions(ActionExecutor executor, DilatableClock clock, PrintWriter out) {
+        try (Reader in =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+            for (Optional<String> line = nextLine(in); line.isPresent(); line = nextLine(in)) {
+                String action = line.get().strip();
+                if (line.get().length() > LINE_CHARS_MAX) {
+                    out.println("refused: a line has at most " + LINE_CHARS_MAX + " characters");
+                } else if (action.equals("quit")) {
+                    out.println("done: quit");
+                    quit.countDown();
+                    return;
+                } else if (!action.isEmpty()) {
+                    out.println(answer(executor, clock, action));
+                }
+            }
+        } catch (IOException e) {
+            out.println("refused: standard input can no longer be read: " + e.getMessage());
+        }
+    }
+
+    private static String answer(ActionExecutor executor, DilatableClock clock, String line) {
+        try {
+            Action action = executor.read(line);
+            CompletableFuture<Void> effect = executor.carryOut(action, false);
+            if (action.needsRunningTime() && clock.isPaused()) {
+                // Do not wait: the line that resumes time comes later on this input.
+                return "done: " + action.text() + "; it ends when time goes on";
+            }
+            if (action.isAwaited()) {
+                effect.orTimeout(ACTION_MAX.toMillis(), TimeUnit.MILLISECONDS).join();
+            }
+            return "done: " + action.text();
+        } catch (FaultSyntaxException
+                | LessonFileException
+                | ClusterException
+                | WorkloadException e) {
+            return "refused: " + e.getMessage();
+        } catch (CompletionException e) {
+            return e.getCause() instanceof TimeoutException
+                    ? "refused: not in effect after " + ACTION_MAX.toSeconds() + " s"
+                    : "refused: " + (e.getCause() == null ? e : e.getCause()).getMessage();
+        }
+    }
+
+    /// @return empty at the end of the input; a line that is too long is cut off, but stays too
+    ///   long
+    private static Optional<String> nextLine(Reader in) throws IOException {
+        var line = new StringBuilder();
+        int read = in.read();
+        if (read < 0) {
+            return Optional.empty();
+        }
+        for (; read >= 0 && read != '\n'; read = in.read()) {
+            if (line.length() <= LINE_CHARS_MAX) {
+                line.append((char) read);
+            }
+        }
+        return Optional.of(line.toString());
+    }
+}

@@ -1,0 +1,239 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.lesson.json.FileKind;
+import dev.vitrine.lesson.json.JsonFile;
+import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.OperatingSystem;
+import dev.vitrine.recording.RecordingException;
+import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.model.BuildInfo;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/// The command line. Without a subcommand it opens the window; subcommands work without one.
+@Command(
+        name = "vitrine",
+        description = {
+            "See what happens inside a Kafka cluster that runs on this computer.",
+            "The brokers are Vitrine's own. They speak Kafka's protocol, and tests compare them"
+                + " with Apache Kafka 4.4. The project is not affiliated with the Apache Software"
+                + " Foundation."
+        },
+        subcommands = {
+            Play.class,
+            ListLessons.class,
+            Validate.class,
+            Rehearse.class,
+            Handout.class,
+            Answers.class,
+            Serve.class,
+            Export.class,
+            Simulate.class
+        },
+        versionProvider = VitrineCommand.Version.class,
+        sortOptions = false)
+public final class VitrineCommand implements Callable<Integer> {
+    /// The lesson that is played when no window can open.
+    private static final String LESSON = "kill-the-leader";
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Show this help.")
+    @SuppressWarnings("unused")
+    private boolean help;
+
+    @Option(names = "--version", versionHelp = true, description = "Show the version and commit.")
+    @SuppressWarnings("unused")
+    private boolean version;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description =
+                    "A recording (.vitrine) to open in the window, or a lesson (.json) to play.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description =
+                    "Open the window with the cluster that serve --data stored in this folder.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--explore",
+            description = "Open the window with all panels and an empty cluster.")
+    private boolean explores;
+
+    @Spec private CommandSpec spec;
+
+    static final class Version implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"Vitrine " + BuildInfo.current().text()};
+        }
+    }
+
+    private VitrineCommand() {}
+
+    /// Runs the command line of this process, on its standard output and error.
+    ///
+    /// @return one of the [ExitCodes]
+    public static int runOnConsole(String[] args) {
+        JarUrls.install();
+        if (OperatingSystem.current() == OperatingSystem.WINDOWS) {
+            WindowsConsole.useUtf8();
+        }
+        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+        return run(out, err, args);
+    }
+
+    /// Runs one command line.
+    ///
+    /// @return one of the [ExitCodes]
+    public static int run(PrintWriter out, PrintWriter err, String... args) {
+        Optional<String> unreadable = ArgumentCheck.rejection(args);
+        if (unreadable.isPresent()) {
+            err.println(unreadable.get());
+            return ExitCodes.REJECTED;
+        }
+        return new CommandLine(new VitrineCommand())
+                .setOut(out)
+                .setErr(err)
+                .setUsageHelpAutoWidth(true)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExecutionStrategy(VitrineCommand::execute)
+                .setParameterExceptionHandler((error, ignored) -> {
+                    err.println(sentence(error.getMessage()));
+                    return ExitCodes.REJECTED;
+                })
+                .setExecutionExceptionHandler((failure, ignored, result) -> {
+                    if (isUserError(failure)) {
+                        err.println(sentence(failure.getMessage()));
+                        return ExitCodes.REJECTED;
+                    }
+                    err.println("Vitrine failed because of a bug:");
+                    failure.printStackTrace(err);
+                    return ExitCodes.BUG;
+                })
+                .execute(args);
+    }
+
+    /// A subcommand would ignore a file or a folder that stands before its name.
+    private static int execute(ParseResult parsed) {
+        VitrineCommand root = parsed.commandSpec().commandLine().getCommand();
+        if (parsed.hasSubcommand() && (root.file != null || root.data != null)) {
+            String name = parsed.subcommand().commandSpec().name();
+            throw new ParameterException(
+                    parsed.commandSpec().commandLine(),
+                    "'%s' cannot stand before %s; vitrine %s --help shows how to use it"
+                            .formatted(root.file != null ? root.file : "--data", name, name));
+        }
+        return new CommandLine.RunLast().execute(parsed);
+    }
+
+    /// Opens the window, with a recording or a stored cluster if the arguments name one.
+    @Override
+    public Integer call() {
+        if (file != null && data != null) {
+            throw new CommandException(
+                    "the window can open " + file + ", or the cluster in --data, but not both");
+        }
+        if (data != null) {
+            ClusterConfig.ofStored(data);
+            checkDisplay("serve --data " + data + " runs this cluster without a window");
+            WindowLauncher.openData(data);
+            return 0;
+        }
+        return file == null ? openFreePlay() : open(file);
+    }
+
+    private int open(Path path) {
+        if (!Files.exists(path)) {
+            throw new CommandException("there is no command or file '" + path + "'");
+        }
+        if (Files.isDirectory(path)) {
+            throw new CommandException(
+                    path + " is a folder; to open the cluster stored in it, use --data");
+        }
+        if (isMeantAsLesson(path)) {
+            return spec.commandLine().execute("play", path.toString());
+        }
+        RecordingFile.check(path);
+        checkDisplay("export " + path + " --events FILE writes its events as text");
+        WindowLauncher.openRun(path);
+        return 0;
+    }
+
+    /// `play` also explains an archive or a document.
+    private static boolean isMeantAsLesson(Path path) {
+        return switch (FileKind.of(path)) {
+            case GZIP -> false;
+            case ZIP, RICH_TEXT -> true;
+            case OTHER -> JsonFile.hasSuffix(path.toString());
+        };
+    }
+
+    /// @param instead a command that works without a window
+    private static void checkDisplay(String instead) {
+        Display.missing()
+                .ifPresent(why -> {
+                    throw new CommandException(why + "; vitrine " + instead);
+                });
+    }
+
+    /// If no window can open, says why and plays a lesson as text.
+    private int openFreePlay() {
+        Optional<String> missing = Display.missing();
+        if (missing.isEmpty()) {
+            if (explores) {
+                WindowLauncher.explore();
+            } else {
+                WindowLauncher.open();
+            }
+            return 0;
+        }
+        spec.commandLine().getOut().println(missing.get() + ", so a lesson plays here as text.");
+        Path built = Path.of("target");
+        Path pictures = (Files.isDirectory(built) ? built : Path.of("")).resolve(LESSON);
+        return spec.commandLine()
+                .execute("play", LESSON, "--headless", "--shots", pictures.toString());
+    }
+
+    /// Whether the message explains a user's mistake. Everything else is a bug.
+    private static boolean isUserError(Exception failure) {
+        return failure instanceof CommandException
+                || failure instanceof LessonFileException
+                || failure instanceof ClusterException
+                || failure instanceof RecordingException;
+    }
+
+    private static String sentence(@Nullable String message) {
+        String line = message == null ? "" : message.strip().replaceAll("\\s*\\R\\s*", " ");
+        return line.endsWith(".") || line.endsWith("?") ? line : line + ".";
+    }
+}

@@ -1,0 +1,12 @@
+/// The command line, built with picocli: a class for each subcommand, and its helpers.
+///
+/// Reading order:
+///
+/// 1. [VitrineCommand]: parses the arguments, opens the window, and turns failures into
+///    [ExitCodes]. A [CommandException] is a user's mistake.
+/// 2. [Serve]: a cluster without a window. [Export] writes a recording as text.
+/// 3. [Play] plays a lesson, and [TextLesson] prints it. [ListLessons], [Validate] and [Rehearse]
+///    list and check lessons.
+/// 4. [Handout] and [Answers]: a lesson as a page to print, and the answers of a class.
+/// 5. [Simulate]: seeds of the simulator.
+package dev.vitrine.cli;

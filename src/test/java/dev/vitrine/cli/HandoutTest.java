@@ -1,0 +1,158 @@
+package dev.vitrine.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.text.Texts;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/// The command `handout`, with a small lesson.
+@Tag("slow")
+final class HandoutTest {
+    private static final String LESSON =
+            """
+            {
+              "title": "Orders <b>&</b> offsets", "summary": "One \\"broker\\".",
+              "topology": {
+                "brokers": 1,
+                "topics": [{ "name": "orders" }],
+                "producers": [{ "name": "shop", "topic": "orders", "values": ["Ann: 2 pizzas"] }]
+              },
+              "chapters": [{ "title": "Only one", "steps": [
+                {
+                  "narrate": "Broker {leader(orders-0)} leads.",
+                  "introduces": ["offset"],
+                  "ask": { "question": "Where does the log end?", "number": "logEnd(orders-0)" },
+                  "act": [{ "send": { "producer": "shop", "records": 3 } }],
+                  "wait": [{ "until": "acknowledged(shop) == 3" }],
+                  "explain": "Offsets begin at 0.",
+                  "tryThis": "Send more."
+                },
+                {
+                  "yourTurn": "Press </p> on broker {leader(orders-0)}.",
+                  "act": [{ "fault": "kill leader(orders-0)" }],
+                  "wait": [{ "until": "brokersDown() == 1" }]
+                }
+              ] }]
+            }
+            """;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @TempDir private Path folder;
+
+    private Path lesson = Path.of("");
+
+    @BeforeEach
+    void writeLesson() throws IOException {
+        lesson = Files.writeString(folder.resolve("mine.json"), LESSON);
+    }
+
+    @AfterEach
+    void speakEnglish() {
+        Texts.use("en", Map.of(), Map.of());
+    }
+
+    @Test
+    void pageHasTextsAnswersAndTheStageOfTheLesson() throws IOException {
+        Path page = folder.resolve("made").resolve("mine.html");
+
+        int exit = run("handout", lesson + "", "--language", "en", "-o", page + "");
+
+        assertThat(err.toString()).isEmpty();
+        assertThat(exit).isZero();
+        assertThat(Files.readString(page))
+                .startsWith("<!DOCTYPE html>\n<html lang=\"en\">")
+                .contains("<h1>Orders &lt;b&gt;&amp;&lt;/b&gt; offsets</h1>")
+                .contains("<p>One &quot;broker&quot;.</p>")
+                .contains("<p>Broker 1 leads.</p>")
+                .contains("<p>Where does the log end?</p>")
+                .contains("<summary>The answer</summary>\n<p class=\"right\">3</p>")
+                .contains("Press &lt;/p&gt; on broker 1.")
+                .contains("<li>Send more.</li>")
+                .contains("<dt>offset</dt>")
+                // The contents of the records, as in the lesson view.
+                .contains(">Ann</text>")
+                .doesNotContain("<script", "<b>", "{leader");
+    }
+
+    @Test
+    void questionsCanBeAnsweredAndLookedUpOnPaper() throws IOException {
+        String second =
+                """
+                "narrate": "This line is the high watermark.", "introduces": ["high watermark"],
+                "ask": { "question": "Who leads then?", "choices": [
+                  { "answer": "The same broker.", "rightIf": "brokersDown() == 0" },
+                  { "answer": "Nobody.", "rightIf": "brokersDown() == 1" }
+                ] },
+                "yourTurn"\
+                """;
+        Files.writeString(
+                lesson,
+                LESSON.replace("\"yourTurn\"", second)
+                        .replace("Only one", "Orders <b>&</b> offsets"));
+
+        assertThat(run("handout", lesson + "", "--lang", "en", "-o", "-")).as(err + "").isZero();
+        assertThat(out.toString())
+                .contains(
+                        "<div class=\"step\"><p>This line is the high watermark.</p>\n"
+                                + "<label class=\"picture\">")
+                .contains(
+                        "<h3>Question 2</h3>\n<p class=\"asked\">Who leads then?</p>\n"
+                                + "<p class=\"right\">b. Nobody.</p>")
+                .doesNotContain("<h2>Orders");
+    }
+
+    @Test
+    void pageIsInTheLanguageOfTheLesson() {
+        assertThat(run("handout", lesson + "", "--lang", "de", "-o", "-")).isZero();
+        assertThat(out.toString())
+                .contains(
+                        "<html lang=\"de\">", "<summary>Die Antwort</summary>", "<h3>Frage 1</h3>");
+    }
+
+    @Test
+    void lessonThatStopsHasNoHandout() throws IOException {
+        Files.writeString(
+                lesson,
+                LESSON.replace(
+                        "acknowledged(shop) == 3\"",
+                        "acknowledged(shop) == 4\", \"withinMs\": 500"));
+        Path page = folder.resolve("mine.html");
+
+        assertThat(run("handout", lesson + "", "-o", page + "")).isEqualTo(1);
+        assertThat(err.toString()).startsWith("There is no hand-out: the lesson stopped: waited");
+        assertThat(page).doesNotExist();
+    }
+
+    @Test
+    void challengeHasNoHandout() {
+        assertThat(run("handout", "challenge-flood")).isEqualTo(2);
+        assertThat(err.toString())
+                .startsWith("challenge-flood is a challenge, and a hand-out needs a lesson")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void lessonIsNotOverwritten() {
+        assertThat(run("handout", lesson + "", "-o", lesson + "")).isEqualTo(2);
+        assertThat(err.toString()).startsWith("the hand-out would overwrite the lesson");
+        assertThat(lesson).hasContent(LESSON);
+    }
+
+    private int run(String... args) {
+        return VitrineCommand.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
+    }
+}

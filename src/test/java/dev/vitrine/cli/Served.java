@@ -1,0 +1,79 @@
+package dev.vitrine.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.Main;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Runs `serve` in its own process.
+final class Served implements AutoCloseable {
+    private static final long SECONDS_MAX = 60;
+
+    private final Process process;
+    private final BufferedReader lines;
+
+    Served(Path temporary, String... args) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-Djava.io.tmpdir=" + temporary);
+        command.add("-XX:TieredStopAtLevel=1");
+        command.add("-cp");
+        command.add(System.getProperty("java.class.path"));
+        command.add(Main.class.getName());
+        command.addAll(List.of("serve", "--port", "0"));
+        command.addAll(List.of(args));
+        process =
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        lines = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /// Starts a single broker and waits until it is ready.
+    static Served alone(Path temporary, String... args) throws IOException {
+        List<String> all = new ArrayList<>(List.of("--brokers", "1"));
+        all.addAll(List.of(args));
+        Served served = new Served(temporary, all.toArray(String[]::new));
+        served.awaitReady();
+        return served;
+    }
+
+    void awaitReady() throws IOException {
+        assertThat(lines.readLine()).startsWith("READY bootstrap=127.0.0.1:");
+    }
+
+    String answer(String line) throws IOException {
+        process.outputWriter(StandardCharsets.UTF_8).append(line).append('\n').flush();
+        return lines.readLine();
+    }
+
+    /// Sends SIGTERM.
+    void stop() throws InterruptedException {
+        process.toHandle().destroy();
+        assertThat(hasEnded()).isTrue();
+    }
+
+    /// Sends SIGKILL.
+    void kill() throws InterruptedException {
+        process.destroyForcibly();
+        assertThat(hasEnded()).isTrue();
+    }
+
+    boolean hasEnded() throws InterruptedException {
+        return process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
+    }
+
+    int exitCode() {
+        return process.exitValue();
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+    }
+}
