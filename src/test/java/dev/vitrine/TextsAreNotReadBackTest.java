@@ -41,13 +41,7 @@ final class TextsAreNotReadBackTest {
                     "split");
 
     private static final List<String> PACKAGES =
-            List.of(
-                    "projection",
-                    "ui/view",
-                    "ui/stage",
-                    "ui/model",
-                    "lesson/player",
-                    "lesson/replay");
+            List.of("projection", "ui/view", "ui/stage", "ui/model", "player");
 
     /// By class: what it reads.
     private static final Map<String, String> ALLOWED =

@@ -5,9 +5,9 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.player.Rehearsal;
 import dev.vitrine.live.ClusterException;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Rehearsal;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
-import dev.vitrine.lesson.player.Audience;
+import dev.vitrine.player.Audience;
 
 import org.jspecify.annotations.Nullable;
 

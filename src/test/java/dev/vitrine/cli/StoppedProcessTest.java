@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.file.LessonReader;
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.player.Player;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.player.Rehearsal;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Rehearsal;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;

@@ -3,8 +3,8 @@ package dev.vitrine.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonReader;
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.player.Rehearsal;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Rehearsal;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;

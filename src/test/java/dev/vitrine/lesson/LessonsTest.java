@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.vitrine.lesson.file.LessonReader;
-import dev.vitrine.lesson.player.Rehearsal;
+import dev.vitrine.player.Rehearsal;
 import dev.vitrine.ui.StepsOnStage;
 
 import org.junit.jupiter.api.AfterAll;

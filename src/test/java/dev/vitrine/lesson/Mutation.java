@@ -5,9 +5,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.file.LessonReader;
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.player.Player;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
 
 import org.jspecify.annotations.Nullable;
 

@@ -61,10 +61,12 @@ final class TextsTest {
         Texts.use("en", Map.of(), Map.of());
     }
 
-    @Test
-    void everyTextOfTheWindowCanBeTranslated() throws IOException {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ui", "run/LogReadText.java", "run/RecordRow.java", "run/RecordedLogs.java"})
+    void everyTextOfTheWindowCanBeTranslated(String sources) throws IOException {
         assertThat(
-                        SourceTexts.in(CODE.resolve("ui")).bare().stream()
+                        SourceTexts.in(CODE.resolve(sources)).bare().stream()
                                 .filter(text -> !UNSEEN.contains(text.split("\\.")[0]))
                                 .filter(text ->
                                         !NAMES.contains(text.substring(text.indexOf(": ") + 2))))
@@ -75,7 +77,7 @@ final class TextsTest {
     @Test
     void fileListsEveryTextWithItsClass() throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
-        for (String folder : List.of("lesson/file", "projection/cause", "ui")) {
+        for (String folder : List.of("lesson/file", "projection/cause", "ui", "run")) {
             add(texts, SourceTexts.in(CODE.resolve(folder)));
         }
         try (Stream<Path> pages = Files.list(PAGES)) {

@@ -3,11 +3,11 @@ package dev.vitrine.ui;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.gallery.DenseTraffic;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.run.RecordedMoment;
 import dev.vitrine.ui.run.Session;
 
 import javafx.animation.AnimationTimer;

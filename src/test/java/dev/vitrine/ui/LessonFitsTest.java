@@ -8,7 +8,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.player.Turn;
+import dev.vitrine.player.Turn;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;

@@ -9,9 +9,9 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.LogRange;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.model.LessonModel.Question;
-import dev.vitrine.ui.model.LogRange;
-import dev.vitrine.ui.model.RecordRow;
 import dev.vitrine.workload.ReceivedRecord;
 
 import org.jspecify.annotations.Nullable;

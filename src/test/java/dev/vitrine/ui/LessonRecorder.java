@@ -9,11 +9,11 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
-import dev.vitrine.lesson.player.Player;
-import dev.vitrine.lesson.player.Turn;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.Subscription;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
@@ -22,9 +22,9 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
-import dev.vitrine.ui.model.LogRange;
-import dev.vitrine.ui.model.RecordRow;
-import dev.vitrine.ui.run.LogReadText;
+import dev.vitrine.run.LogRange;
+import dev.vitrine.run.LogReadText;
+import dev.vitrine.run.RecordRow;
 
 import org.jspecify.annotations.Nullable;
 

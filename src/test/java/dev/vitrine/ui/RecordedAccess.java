@@ -2,8 +2,8 @@ package dev.vitrine.ui;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.ui.model.LogRange;
-import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.run.LogRange;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.logs.LogPort;

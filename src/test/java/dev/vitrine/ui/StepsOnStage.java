@@ -2,7 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.player.Player;
+import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;

@@ -4,8 +4,8 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.replay.SessionReplay;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.replay.SessionReplay;
 import dev.vitrine.projection.snapshot.Snapshot;
 
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
-import dev.vitrine.lesson.player.Turn;
+import dev.vitrine.player.Turn;
 import dev.vitrine.projection.cause.ShortCause;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;

@@ -4,11 +4,11 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.player.StepSkip;
-import dev.vitrine.lesson.replay.ReplayAudience;
-import dev.vitrine.lesson.replay.SessionReplay;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.StepSkip;
+import dev.vitrine.player.replay.ReplayAudience;
+import dev.vitrine.player.replay.SessionReplay;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;

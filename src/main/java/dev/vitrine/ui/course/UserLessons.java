@@ -4,7 +4,7 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.file.LessonWriter;
-import dev.vitrine.lesson.replay.LessonFromSession;
+import dev.vitrine.player.replay.LessonFromSession;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;

@@ -8,8 +8,8 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.ViewDirective;
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.player.Turn;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.handout.PlayedStep.Asked;
 

@@ -2,7 +2,7 @@ package dev.vitrine.ui.lesson;
 
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.player.Turn;
+import dev.vitrine.player.Turn;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.model.LessonModel;

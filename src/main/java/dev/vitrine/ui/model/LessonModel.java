@@ -6,7 +6,7 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.lesson.file.PanelTexts;
-import dev.vitrine.lesson.player.Turn;
+import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Subject;
 
 import javafx.beans.property.BooleanProperty;

@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
+import dev.vitrine.run.RecordRow;
 
 import org.jspecify.annotations.Nullable;
 

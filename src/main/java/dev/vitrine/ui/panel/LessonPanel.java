@@ -1,7 +1,7 @@
 package dev.vitrine.ui.panel;
 
 import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.player.Turn;
+import dev.vitrine.player.Turn;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Chapter;
 import dev.vitrine.ui.model.LessonModel.Check;

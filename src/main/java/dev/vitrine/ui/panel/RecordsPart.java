@@ -6,10 +6,10 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.Inspection.Table;
-import dev.vitrine.ui.model.RecordRow;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Styles;
 

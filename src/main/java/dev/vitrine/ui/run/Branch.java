@@ -2,8 +2,8 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.lesson.action.ActionLog;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.draw.NumberFormats;
 
 import org.jspecify.annotations.Nullable;

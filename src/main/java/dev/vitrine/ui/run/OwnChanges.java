@@ -1,7 +1,7 @@
 package dev.vitrine.ui.run;
 
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.action.ActionLog;
+import dev.vitrine.run.action.ActionLog;
 
 /// Whether the user has changed a cluster while all panels were shown. What a student does in the
 /// lesson view is part of the lesson. On the JavaFX thread.

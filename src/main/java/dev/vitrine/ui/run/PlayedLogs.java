@@ -1,9 +1,10 @@
 package dev.vitrine.ui.run;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.lesson.player.Player;
 import dev.vitrine.live.ClusterException;
-import dev.vitrine.ui.model.LogRange;
+import dev.vitrine.player.Player;
+import dev.vitrine.run.LogRange;
+import dev.vitrine.run.LogReadText;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.ui.view.logs.StageRecords;

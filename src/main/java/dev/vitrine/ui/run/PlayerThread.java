@@ -1,7 +1,7 @@
 package dev.vitrine.ui.run;
 
-import dev.vitrine.lesson.player.Audience;
-import dev.vitrine.lesson.player.Player;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,6 +6,7 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.run.RecordedMoment;
 
 import javafx.animation.AnimationTimer;
 

@@ -6,6 +6,7 @@ import dev.vitrine.projection.snapshot.Incident;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.IncidentText;
 import dev.vitrine.ui.model.WindowModel;

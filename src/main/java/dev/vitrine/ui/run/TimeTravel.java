@@ -2,6 +2,7 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.model.Futures;
 

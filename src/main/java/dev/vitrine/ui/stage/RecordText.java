@@ -2,7 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.run.RecordRow;
 
 /// The short text of a record on its cell, and the long one in its tip.
 final class RecordText {

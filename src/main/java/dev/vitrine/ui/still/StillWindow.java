@@ -3,7 +3,7 @@ package dev.vitrine.ui.still;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.player.Player;
+import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.ui.VitrineWindow;

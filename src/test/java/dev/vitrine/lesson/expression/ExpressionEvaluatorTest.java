@@ -9,7 +9,7 @@ import dev.vitrine.event.TransactionState;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
-import dev.vitrine.lesson.player.ContinuousCheck;
+import dev.vitrine.player.ContinuousCheck;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.workload.Ledger;
 

@@ -3,7 +3,7 @@ package dev.vitrine.ui.gallery;
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.RecordFate;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.Projector;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.model.RecordRow;
 
 import javafx.scene.control.Label;
 

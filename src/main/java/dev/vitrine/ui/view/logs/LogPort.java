@@ -1,7 +1,7 @@
 package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.ui.model.LogRange;
+import dev.vitrine.run.LogRange;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;

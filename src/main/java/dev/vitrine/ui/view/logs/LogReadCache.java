@@ -2,9 +2,9 @@ package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.run.LogRange;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.model.LogRange;
-import dev.vitrine.ui.model.RecordRow;
 
 import org.jspecify.annotations.Nullable;
 

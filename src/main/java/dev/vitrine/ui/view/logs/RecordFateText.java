@@ -2,7 +2,7 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.workload.RecordFate;
 
 import org.jspecify.annotations.Nullable;

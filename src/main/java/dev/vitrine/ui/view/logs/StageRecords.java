@@ -4,7 +4,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.RecordFate;

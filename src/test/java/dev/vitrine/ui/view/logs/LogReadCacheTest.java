@@ -8,8 +8,8 @@ import dev.vitrine.projection.snapshot.ReplicaViews;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.ui.model.LogRange;
-import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.run.LogRange;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 

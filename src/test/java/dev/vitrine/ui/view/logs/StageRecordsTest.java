@@ -6,8 +6,8 @@ import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.ui.model.LogRange;
-import dev.vitrine.ui.model.RecordRow;
+import dev.vitrine.run.LogRange;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 

@@ -1,0 +1,206 @@
+package dev.vitrine.player;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.TimeCommand;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.FaultTemplate;
+import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.Wait;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.NodeStatus;
+import dev.vitrine.live.TimeLimit;
+import dev.vitrine.player.ActionEffects.Effect;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.run.action.ActionExecutor;
+import dev.vitrine.workload.NewOffsets;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+/// Runs the actions of a lesson and waits until they have taken effect. An action whose effect is
+/// already there is not run again. Only the player's thread may use it.
+final class ActionRunner {
+    /// How long the cluster may need to become ready.
+    static final Duration READY_MAX = Duration.ofSeconds(60);
+
+    /// How long an action may need to take effect.
+    private static final long EFFECT_MS_MAX = 30_000;
+
+    /// Longer than Kafka's session timeout of consumers.
+    private static final long LEAVE_MS_MAX = 60_000;
+
+    private final Cluster cluster;
+    private final ActionExecutor executor;
+    private final ClusterObserver observer;
+    private final ActionEffects effects;
+    private final ScriptedState script;
+    private final List<CompletableFuture<Void>> unawaited = new ArrayList<>();
+
+    /// Whether the lesson itself has paused time and nobody has resumed it.
+    private boolean isPausedByLesson;
+
+    /// @param script gets the actions of the lesson
+    ActionRunner(
+            Cluster cluster,
+            ActionExecutor executor,
+            ClusterObserver observer,
+            ActionEffects effects,
+            ScriptedState script) {
+        this.cluster = cluster;
+        this.executor = executor;
+        this.observer = observer;
+        this.effects = effects;
+        this.script = script;
+    }
+
+    /// The same actions with the present brokers.
+    ///
+    /// @throws LessonFailedException if a broker is not known now
+    List<Action> resolve(Action action) {
+        if (!(action instanceof Action.Break(FaultTemplate template))) {
+            return List.of(action);
+        }
+        return template
+                .faults(observer.facts())
+                .orElseThrow(() ->
+                        new LessonFailedException(
+                                "\""
+                                        + template
+                                        + "\" is not possible: one of its brokers is unknown"))
+                .stream()
+                .map(Action::of)
+                .toList();
+    }
+
+    /// Announces and runs an action of the lesson.
+    void announce(Action action, Audience audience) throws InterruptedException {
+        if (!hasEffect(action)) {
+            audience.onAction(action.text());
+        }
+        perform(action, audience);
+    }
+
+    private boolean hasEffect(Action action) {
+        return effects.of(action, observer.now()) == Effect.THERE;
+    }
+
+    /// Runs an action of the lesson. If the action needs time and the user has paused it, waits
+    /// until time is resumed.
+    void perform(Action action, Audience audience) throws InterruptedException {
+        isPausedByLesson &= cluster.clock().isPaused();
+        if (action.needsRunningTime()
+                && !isPausedByLesson
+                && cluster.clock().isPaused()
+                && !hasEffect(action)) {
+            audience.onStandstill();
+            while (cluster.clock().isPaused()) {
+                // Single steps also move time forward, so one wait may not be enough.
+                observer.await(_ -> !cluster.clock().isPaused(), Wait.WITHIN_MS_MAX);
+            }
+            // Replaces the text about the pause.
+            audience.onAction(action.text());
+        }
+        makeRoom(action);
+        carryOut(action, true);
+        script.add(action);
+        if (action instanceof Action.Time(TimeCommand command)) {
+            isPausedByLesson = command.leavesStandstill(isPausedByLesson);
+        }
+    }
+
+    /// Stops a client of the user that has the name of the lesson's next client.
+    private void makeRoom(Action action) throws InterruptedException {
+        String client =
+                switch (action) {
+                    case Action.StartProducer(var plan) -> plan.name();
+                    case Action.StartConsumer(var plan) -> plan.name();
+                    default -> "";
+                };
+        if (!client.isEmpty() && !script.isRunning(client) && !hasEffect(action)) {
+            carryOut(new Action.StopClient(client), true);
+        }
+    }
+
+    /// Runs an action and waits until it has taken effect.
+    ///
+    /// @param scripted true for a step of the lesson, false for a user
+    /// @throws LessonFailedException if it does not take effect
+    void carryOut(Action action, boolean scripted) throws InterruptedException {
+        if (!hasEffect(action)) {
+            awaitStopped(action);
+            awaitLeft(action);
+            CompletableFuture<Void> effect = executor.carryOut(action, scripted);
+            if (action instanceof Action.Unawaited) {
+                unawaited.add(effect);
+                return;
+            }
+            await(action.text(), effect);
+        }
+        // The next action may need the new topic or broker.
+        if (action instanceof Action.CreateTopic(TopicPlan topic)) {
+            if (!observer.await(topic::isReadyIn, Wait.WITHIN_MS)) {
+                throw new LessonFailedException(
+                        "topic "
+                                + topic.name()
+                                + " is not ready: some of its partitions have no leader, or not all"
+                                + " replicas");
+            }
+        } else if (action instanceof Action.AddBroker) {
+            cluster.awaitReady(READY_MAX);
+        }
+    }
+
+    /// A node that the user has just asked to stop can be restarted a little later.
+    private void awaitStopped(Action action) throws InterruptedException {
+        if (action instanceof Action.Break(FaultTemplate template)
+                && template.fault() instanceof Fault.Restart(int node)) {
+            observer.await(_ -> effects.state(node) != NodeStatus.State.STOPPING, EFFECT_MS_MAX);
+        }
+    }
+
+    /// A consumer that has just been closed is still a member for a moment, and one that crashed
+    /// until its session timeout is over.
+    private void awaitLeft(Action action) throws InterruptedException {
+        if (action instanceof Action.SetOffsets(NewOffsets offsets)) {
+            observer.await(now -> !isOnlyLeaving(now, offsets.group()), LEAVE_MS_MAX);
+        }
+    }
+
+    /// Whether all members of a group are consumers that do not run any more.
+    private static boolean isOnlyLeaving(Snapshot now, String name) {
+        GroupView group = now.group(name);
+        return group != null
+                && !group.members().isEmpty()
+                && group.members().stream()
+                        .map(member -> now.client(member.clientId()))
+                        .allMatch(client -> client != null && !client.isHere());
+    }
+
+    private static void await(String words, CompletableFuture<Void> effect)
+            throws InterruptedException {
+        try {
+            TimeLimit.get(effect, EFFECT_MS_MAX);
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new LessonFailedException("\"" + words + "\" failed: " + cause.getMessage());
+        } catch (TimeoutException e) {
+            throw new LessonFailedException(
+                    "\"" + words + "\" had no effect within " + EFFECT_MS_MAX + " ms");
+        }
+    }
+
+    /// The errors of unawaited requests. They may be the reason why a condition did not become
+    /// true.
+    String rejections() {
+        return unawaited.stream()
+                .filter(CompletableFuture::isCompletedExceptionally)
+                .map(failed -> "; " + failed.exceptionNow().getMessage())
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,138 @@
+package dev.vitrine.player;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Lesson.Chapter;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.challenge.ChallengeSettings;
+import dev.vitrine.lesson.file.PanelTexts;
+import dev.vitrine.projection.snapshot.Snapshot;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/// Receives what happens in a lesson, for a window or a page of text. The player calls it on its
+/// own thread and waits until each call returns.
+public interface Audience {
+    /// Whether there is a user who can resume time when it is paused.
+    default boolean isPerson() {
+        return false;
+    }
+
+    /// The texts around the lesson, in the student's language. The player uses them for
+    /// [#awaitRepair].
+    default PanelTexts texts() {
+        return PanelTexts.ENGLISH;
+    }
+
+    /// The cluster is ready and the first clients of the lesson run.
+    default void onReady() {}
+
+    /// The student changes the cluster of a challenge, until he wants to test it.
+    ///
+    /// @param settings what he may change
+    /// @return the values that the lesson should still set before the test, by
+    ///   [dev.vitrine.lesson.ChangeableSetting#key]; without a student those of the solution
+    /// @throws InterruptedException when the lesson must end
+    default Map<String, String> awaitChanges(Challenge challenge, ChallengeSettings settings)
+            throws InterruptedException {
+        return challenge.solution();
+    }
+
+    /// The test of a challenge begins.
+    ///
+    /// @param values of the settings that the student may change, by
+    ///   [dev.vitrine.lesson.ChangeableSetting#key]
+    default void onTest(Map<String, String> values) {}
+
+    /// @param number from 1
+    default void onChapter(int number, Chapter chapter) {}
+
+    /// @param number the chapter and the step: `2.3`
+    default void onStep(String number, Step step) {}
+
+    /// What the window should show during a step; [ViewDirective.Resolved#UNCHANGED] if the step
+    /// does not say.
+    default void onLook(ViewDirective.Resolved aim) {}
+
+    /// One or two sentences, before the step acts.
+    default void onNarration(String words) {}
+
+    /// An action is about to start.
+    default void onAction(String words) {}
+
+    /// The lesson waits for this.
+    default void onWait(String words) {}
+
+    /// The next action needs time, but the user has paused it. The lesson continues when the user
+    /// resumes time.
+    default void onStandstill() {}
+
+    /// Asks the student what will happen, and waits for the answer.
+    ///
+    /// @return the index of the choice, the number or the broker; empty for no answer
+    /// @throws InterruptedException when the lesson must end
+    default OptionalLong awaitAnswer(Question question) throws InterruptedException {
+        return OptionalLong.empty();
+    }
+
+    /// Waits until the user has read the sentence and wants to see what happens. Steps with a
+    /// question, or with the student's turn, wait for that instead.
+    ///
+    /// @throws InterruptedException when the lesson must end
+    default void awaitShow() throws InterruptedException {}
+
+    /// It is the student's turn. The lesson continues when all actions have taken effect, whoever
+    /// did them.
+    ///
+    /// @return completes when the lesson should do the rest; without a user at once
+    default CompletableFuture<Void> onTurn(Turn turn) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /// Some actions of the student's turn are done.
+    ///
+    /// @param open the others, in the order of the turn; empty when the turn is over
+    default void onTurnProgress(List<Action> open) {}
+
+    /// The state does not allow the lesson to continue. Waits until the user wants the lesson to
+    /// change that.
+    ///
+    /// @param missing what is missing, as a sentence
+    /// @param repairs what the lesson will do; empty if it will only try again
+    /// @return false if nobody is there who could decide; then the lesson continues as it can, or
+    ///   ends
+    default boolean awaitRepair(String missing, List<Action> repairs) throws InterruptedException {
+        return false;
+    }
+
+    /// The step is over, and the right answer is known.
+    default void onVerdict(AnswerResult verdict) {}
+
+    /// While a step waits, one of its facts has become true or false. Only [#onFact] is final.
+    default void onPreview(Expectation fact, boolean holds) {}
+
+    /// The result of a fact.
+    default void onFact(FactResult result) {}
+
+    /// One or two sentences, after the facts.
+    default void onExplanation(String words) {}
+
+    /// A step is over. The snapshot shows the cluster at its end.
+    default void onStepDone(String number, Step step, Snapshot snapshot) {}
+
+    /// Waits until the user continues to the next step.
+    ///
+    /// @throws InterruptedException when the lesson must end
+    default void awaitContinue() throws InterruptedException {}
+
+    default void onEnd(Outcome outcome) {}
+}

@@ -1,0 +1,287 @@
+package dev.vitrine.player;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Binding;
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.expression.EvaluationInput;
+import dev.vitrine.lesson.expression.Expression;
+import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.Value;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.TimeLimit;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.Workload;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+
+/// Observes the cluster of a lesson: computes conditions now, or waits until they are true. Only
+/// the player's thread may use it. All time limits are in the cluster's time. If time is paused and
+/// there is no user to resume it, a wait ends, too.
+final class ClusterObserver implements AutoCloseable {
+    /// How long a node may need to read its log, by the wall clock.
+    private static final long ANSWER_MS_MAX = 1_000;
+
+    /// How often a condition is checked when there are no events.
+    private static final long POLL_MS = 20;
+
+    /// The pause between two audits of the logs while waiting for a condition.
+    private static final long AUDIT_PAUSE_MS = 100;
+
+    /// How long the logs may be unreadable for a fact with `now`: clients may first have to find a
+    /// new leader.
+    private static final long READABLE_MS_MAX = 20_000;
+
+    /// How long a wait continues while time is paused and there is no user, by the wall clock.
+    /// Everything that was on its way has ended by then.
+    private static final long PAUSED_MS_MAX = 5_000;
+
+    private final SnapshotFeed feed;
+    private final Cluster cluster;
+    private final Workload workload;
+    private final HurriedWait hurried;
+    private volatile boolean isHurrying;
+
+    /// The values of the names from `let`.
+    private final Map<String, Value> named = new TreeMap<>();
+
+    private Audience audience = new Audience() {};
+
+    /// @param feed is closed together with this observer
+    ClusterObserver(SnapshotFeed feed, Cluster cluster, Workload workload) {
+        this.feed = feed;
+        this.cluster = cluster;
+        this.workload = workload;
+        this.hurried = new HurriedWait(feed, cluster, workload);
+    }
+
+    /// @param audience may have a user who can resume time
+    void setAudience(Audience audience) {
+        this.audience = audience;
+    }
+
+    /// The state after all events before the call.
+    Snapshot now() {
+        return feed.now();
+    }
+
+    List<String> uncausedFailures() {
+        return feed.uncausedFailures();
+    }
+
+    /// Gives names to the values that are known now, for the texts of a step.
+    void nameKnown(List<Binding> bindings) {
+        for (Binding binding : bindings) {
+            Value value = facts().value(binding.value().expression());
+            if (!(value instanceof Value.Unknown)) {
+                named.put(binding.name(), value);
+            }
+        }
+    }
+
+    void name(String name, Value value) {
+        named.put(name, value);
+    }
+
+    /// Gives a name to the value of an expression, as soon as the value is known.
+    ///
+    /// @throws LessonFailedException if it is not known in time
+    void name(Binding binding, long withinMs) throws InterruptedException {
+        Expression expression = binding.value().expression();
+        Deadline deadline = new Deadline(withinMs);
+        Value value = facts().value(expression);
+        while (value instanceof Value.Unknown) {
+            if (deadline.isOver()) {
+                throw new LessonFailedException(
+                        "\""
+                                + binding.name()
+                                + "\" has no value: "
+                                + binding.value()
+                                + " is not known");
+            }
+            awaitMore(pauseMs(expression));
+            value = facts().value(expression);
+        }
+        named.put(binding.name(), value);
+    }
+
+    /// Any thread may call.
+    void setHurrying(boolean isHurrying) {
+        this.isHurrying = isHurrying;
+    }
+
+    /// Waits for the next event, or at most this long by the wall clock.
+    void awaitMore(long msMax) throws InterruptedException {
+        if (isHurrying) {
+            hurried.awaitMore(msMax);
+        } else {
+            feed.awaitMore(msMax);
+        }
+    }
+
+    // ---- waiting -------------------------------------------------------------------------------
+
+    /// Waits until the state fulfils a condition.
+    ///
+    /// @return false if the time is over
+    boolean await(Predicate<Snapshot> condition, long withinMs) throws InterruptedException {
+        Deadline deadline = new Deadline(withinMs);
+        while (!condition.test(now())) {
+            if (deadline.isOver()) {
+                return false;
+            }
+            awaitMore(POLL_MS);
+        }
+        return true;
+    }
+
+    /// Waits until a condition is true.
+    ///
+    /// @param preview gets the state during the wait
+    /// @return the state at the end of the wait
+    ExpressionEvaluator awaitTrue(Expression condition, long withinMs, Preview preview)
+            throws InterruptedException {
+        Deadline deadline = new Deadline(withinMs);
+        while (true) {
+            ExpressionEvaluator evaluator = facts();
+            if (evaluator.holds(condition) || deadline.isOver()) {
+                return evaluator;
+            }
+            preview.show(this::factsWithoutLogs);
+            awaitMore(pauseMs(condition));
+        }
+    }
+
+    /// The state now. If a condition needs the logs, waits until they are readable.
+    ExpressionEvaluator awaitReadable(Expression condition) throws InterruptedException {
+        Deadline deadline = new Deadline(READABLE_MS_MAX);
+        while (true) {
+            ExpressionEvaluator evaluator = facts();
+            if (!condition.needsAudit()
+                    || evaluator.holds(condition)
+                    || evaluator.isFalse(condition)
+                    || deadline.isOver()) {
+                return evaluator;
+            }
+            awaitMore(AUDIT_PAUSE_MS);
+        }
+    }
+
+    private static long pauseMs(Expression condition) {
+        return condition.needsAudit() ? AUDIT_PAUSE_MS : POLL_MS;
+    }
+
+    /// The time limit of a wait.
+    private final class Deadline {
+        private final long untilMs;
+        private TimeLimit paused = new TimeLimit(Duration.ofMillis(PAUSED_MS_MAX));
+
+        Deadline(long withinMs) {
+            this.untilMs = cluster.clock().nowMs() + withinMs;
+        }
+
+        boolean isOver() {
+            if (!cluster.clock().isPaused() || audience.isPerson()) {
+                paused = new TimeLimit(Duration.ofMillis(PAUSED_MS_MAX));
+            }
+            return cluster.clock().nowMs() >= untilMs || paused.isOver();
+        }
+    }
+
+    // ---- what holds always, or never -----------------------------------------------------------
+
+    /// Starts to check the facts with `always` and `never` at every state.
+    List<ContinuousCheck> startChecks(List<Expectation> facts) {
+        List<ContinuousCheck> checks = new ArrayList<>();
+        for (Expectation fact : facts) {
+            if (fact.isWatched()) {
+                ContinuousCheck check = new ContinuousCheck(fact, workload.ledger(), named);
+                feed.add(check);
+                checks.add(check);
+            }
+        }
+        return checks;
+    }
+
+    /// Stops these checks. They have seen all events before the call.
+    void stopChecks(List<ContinuousCheck> checks) {
+        checks.forEach(feed::remove);
+    }
+
+    // ---- what facts are computed from ----------------------------------------------------------
+
+    /// The state now. The logs are read at most once, when an expression needs them.
+    ExpressionEvaluator facts() {
+        Map<String, Boolean> audits = new TreeMap<>();
+        return new ExpressionEvaluator(
+                new EvaluationInput(
+                        now(),
+                        workload.ledger(),
+                        named,
+                        topic -> audits.computeIfAbsent(topic, this::readLogs),
+                        this::checksum));
+    }
+
+    /// The state now, without reading the logs. Only the ledger is used.
+    private ExpressionEvaluator factsWithoutLogs() {
+        return new ExpressionEvaluator(
+                new EvaluationInput(
+                        now(),
+                        workload.ledger(),
+                        named,
+                        _ -> true,
+                        (_, _) -> OptionalLong.empty()));
+    }
+
+    private OptionalLong checksum(TopicPartition id, int node) {
+        try {
+            return OptionalLong.of(
+                    TimeLimit.get(
+                            cluster.checksum(node, id.topic(), id.partition()), ANSWER_MS_MAX));
+        } catch (ClusterException | ExecutionException | TimeoutException e) {
+            return OptionalLong.empty();
+        } catch (InterruptedException e) {
+            // The next wait of the player ends the lesson.
+            Thread.currentThread().interrupt();
+            return OptionalLong.empty();
+        }
+    }
+
+    /// Reads the logs of a topic. Returns whether all of them were readable.
+    private boolean readLogs(String topic) {
+        TopicView view = now().topic(topic);
+        if (view == null || view.partitions().isEmpty()) {
+            return false;
+        }
+        for (PartitionView partition : view.partitions()) {
+            int number = partition.id().partition();
+            if (workload.audit(topic, number, () -> leaderLogEnd(topic, number))
+                    == Workload.AuditResult.UNREADABLE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private long leaderLogEnd(String topic, int number) {
+        PartitionView view = now().partition(topic, number);
+        ReplicaView log = view == null ? null : view.log(view.leader());
+        return log == null ? -1 : log.logEndOffset();
+    }
+
+    @Override
+    public void close() {
+        feed.close();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.vitrine.player;
+
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.expression.EvaluationInput;
+import dev.vitrine.lesson.expression.Expression;
+import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.Value;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.workload.Ledger;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Checks a fact with `always` or `never` at every state and remembers the first violation. A
+/// condition that was never known does not count as always true.
+public final class ContinuousCheck implements Consumer<Snapshot> {
+    private final Expectation fact;
+    private final Ledger ledger;
+    private final Map<String, Value> named;
+    private @Nullable String violation;
+    private boolean wasTrue;
+    private String lastFound = "";
+    private String otherwise = "";
+
+    public ContinuousCheck(Expectation fact, Ledger ledger, Map<String, Value> named) {
+        this.fact = fact;
+        this.ledger = ledger;
+        this.named = new TreeMap<>(named);
+    }
+
+    @Override
+    public void accept(Snapshot snapshot) {
+        if (violation != null) {
+            return;
+        }
+        ExpressionEvaluator evaluator =
+                new ExpressionEvaluator(
+                        new EvaluationInput(
+                                snapshot,
+                                ledger,
+                                named,
+                                _ -> false,
+                                (_, _) -> OptionalLong.empty()));
+        Expression condition = fact.condition().expression();
+        wasTrue |= evaluator.holds(condition);
+        boolean wrong = isNever() ? wasTrue : evaluator.isFalse(condition);
+        lastFound = evaluator.found(condition);
+        if (wrong) {
+            violation = lastFound;
+            otherwise = fact.otherwise(evaluator);
+        }
+    }
+
+    private boolean isNever() {
+        return fact.when() == Expectation.When.NEVER;
+    }
+
+    public FactResult result(long afterMs) {
+        return violation == null
+                ? new FactResult(fact, true, wasTrue || isNever(), lastFound, afterMs, "")
+                : new FactResult(fact, true, false, violation, afterMs, otherwise);
+    }
+}

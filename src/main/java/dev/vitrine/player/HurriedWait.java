@@ -1,0 +1,58 @@
+package dev.vitrine.player;
+
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.DilatableClock;
+import dev.vitrine.workload.Workload;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/// Lets the player wait for the next event, and skips idle time meanwhile. Time is skipped only
+/// here. So it never passes faster while the player acts, checks a condition or calls its audience.
+final class HurriedWait {
+    /// The pause before an attempt to skip, in real time. It doubles while the attempts fail.
+    private static final long PAUSE_NANOS_MIN = 400_000;
+
+    private static final long PAUSE_NANOS_MAX = 8 * PAUSE_NANOS_MIN;
+
+    private final SnapshotFeed feed;
+    private final Cluster cluster;
+    private final Workload workload;
+
+    HurriedWait(SnapshotFeed feed, Cluster cluster, Workload workload) {
+        this.feed = feed;
+        this.cluster = cluster;
+        this.workload = workload;
+    }
+
+    /// Waits for the next event, or until the time is over by the wall clock or in the cluster.
+    void awaitMore(long msMax) throws InterruptedException {
+        long events = feed.eventCount();
+        DilatableClock clock = cluster.clock();
+        if (clock.isPaused() || clock.slowdown() > 1 || hasOutsideClient()) {
+            feed.awaitMore(msMax);
+            return;
+        }
+        long endMs = clock.nowMs() + msMax;
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(msMax);
+        long pauseNanos = PAUSE_NANOS_MIN;
+        while (clock.nowMs() < endMs && endNanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(this, pauseNanos);
+            if (Thread.interrupted()) {
+                throw new InterruptedException("the lesson was ended");
+            }
+            if (feed.eventCount() != events) {
+                return;
+            }
+            pauseNanos =
+                    cluster.skipIdleTime(workload::wakeClients)
+                            ? PAUSE_NANOS_MIN
+                            : Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
+        }
+    }
+
+    /// Such a client has its own clock. It would miss its heartbeats.
+    private boolean hasOutsideClient() {
+        return feed.now().clients().stream().anyMatch(client -> !client.inApp() && client.isHere());
+    }
+}

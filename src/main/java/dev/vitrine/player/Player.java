@@ -1,0 +1,503 @@
+package dev.vitrine.player;
+
+import dev.vitrine.fault.FaultSyntaxException;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.Binding;
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.Expectation.When;
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Chapter;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.Wait;
+import dev.vitrine.lesson.expression.Expression;
+import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.file.PanelText;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.live.Role;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.run.action.ActionExecutor;
+import dev.vitrine.run.action.ActionLog;
+import dev.vitrine.workload.Workload;
+import dev.vitrine.workload.WorkloadException;
+
+import org.apache.kafka.common.errors.InterruptException;
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/// Plays a lesson: starts its cluster, runs its actions, waits for its conditions and checks its
+/// facts. It works in the same way with and without a window.
+///
+/// ```text
+/// open ──► play ──► close          a lesson is played again with another player
+/// ```
+///
+/// The cluster and the clients run from `open` to `close`. So the user can act before, during and
+/// after the lesson.
+public final class Player implements AutoCloseable {
+    private final Lesson lesson;
+    private final TimingPreset timings;
+    private final Cluster cluster;
+    private final Workload workload;
+    private final ActionExecutor executor;
+    private final ClusterObserver observer;
+    private final ActionRunner runner;
+    private final Repairs repairs;
+    private final StepActions stepActions;
+
+    /// Whether the data of the cluster is kept after its end.
+    private final boolean isStored;
+
+    /// Null for a lesson of steps.
+    private final @Nullable ChallengeRun challenge;
+
+    private final List<FactResult> results = new ArrayList<>();
+    private final Map<String, String> answers = new TreeMap<>();
+    private long waitMsMax = Wait.WITHIN_MS_MAX;
+
+    private Player(
+            Lesson lesson,
+            TimingPreset timings,
+            SnapshotFeed feed,
+            Cluster cluster,
+            boolean isStored) {
+        this.isStored = isStored;
+        this.lesson = lesson;
+        this.timings = timings;
+        this.cluster = cluster;
+        this.workload = new Workload(cluster::bootstrap, cluster.clientClock(), cluster.hub());
+        this.executor = new ActionExecutor(cluster, workload, timings);
+        this.observer = new ClusterObserver(feed, cluster, workload);
+        ActionLog actionLog = executor.actionLog();
+        ScriptedState script = new ScriptedState(cluster, workload);
+        ActionEffects effects = new ActionEffects(cluster, workload, actionLog);
+        this.runner = new ActionRunner(cluster, executor, observer, effects, script);
+        this.repairs = new Repairs(cluster, observer, runner, script, actionLog);
+        this.stepActions =
+                new StepActions(
+                        cluster, workload, actionLog, observer, effects, script, runner, repairs);
+        this.challenge =
+                lesson.challenge() == null
+                        ? null
+                        : new ChallengeRun(
+                                lesson.challenge(),
+                                timings,
+                                cluster,
+                                workload,
+                                executor,
+                                observer,
+                                runner);
+    }
+
+    /// Starts the cluster of a lesson. Returns when its nodes run; [#play] waits until they are
+    /// ready.
+    ///
+    /// @param hub gets all events; a subscription that is opened before this call misses none
+    /// @param adjust changes the configuration, for example to fixed ports or a data folder
+    /// @throws ClusterException with one sentence if the cluster cannot start
+    public static Player open(
+            Lesson lesson,
+            TimingPreset timings,
+            EventHub hub,
+            UnaryOperator<ClusterConfig> adjust) {
+        Map<String, String> settings = new TreeMap<>(timings.settings(TimingPreset.Where.BROKER));
+        settings.putAll(lesson.topology().settings());
+        ClusterConfig config =
+                adjust.apply(
+                        ClusterConfig.ofRoles(roles(lesson.topology()))
+                                .withRacks(lesson.topology().racks())
+                                .withSettings(settings));
+        SnapshotFeed feed = new SnapshotFeed(hub);
+        try {
+            return new Player(
+                    lesson,
+                    timings,
+                    feed,
+                    Cluster.start(config, hub),
+                    config.dataDir().isPresent());
+        } catch (RuntimeException e) {
+            feed.close();
+            throw e;
+        }
+    }
+
+    private static List<Role> roles(Lesson.Topology topology) {
+        Role ofBrokers = topology.controllers() == 0 ? Role.COMBINED : Role.BROKER;
+        List<Role> roles = new ArrayList<>(Collections.nCopies(topology.brokers(), ofBrokers));
+        roles.addAll(Collections.nCopies(topology.controllers(), Role.CONTROLLER));
+        return roles;
+    }
+
+    public Lesson lesson() {
+        return lesson;
+    }
+
+    public TimingPreset timings() {
+        return timings;
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    public Workload workload() {
+        return workload;
+    }
+
+    /// The present state. Any thread may call until the lesson is over.
+    public Snapshot now() {
+        return observer.now();
+    }
+
+    /// Runs the actions of the user, before, during and after the lesson.
+    public ActionExecutor executor() {
+        return executor;
+    }
+
+    /// Limits all waits of the lesson, for tests in which it must fail.
+    ///
+    /// @param ms the limit, in the cluster's time
+    public void setWaitMsMax(long ms) {
+        waitMsMax = ms;
+    }
+
+    /// Lets the time skip ahead while the lesson waits and nodes and clients are idle. At first it
+    /// does not. It has no effect while the time is slowed down, or an outside client is connected.
+    public void setHurrying(boolean isHurrying) {
+        observer.setHurrying(isHurrying);
+    }
+
+    /// Waits for the next event, or at most this long by the wall clock. For the audience, on the
+    /// player's thread.
+    public void awaitMore(long msMax) throws InterruptedException {
+        observer.awaitMore(msMax);
+    }
+
+    /// Plays the lesson from start to end on the caller's thread. Can be called only once.
+    ///
+    /// @throws InterruptedException when the thread is interrupted, which ends the lesson
+    public Outcome play(Audience audience) throws InterruptedException {
+        try (observer) {
+            observer.setAudience(audience);
+            return playAll(audience);
+        }
+    }
+
+    private Outcome playAll(Audience audience) throws InterruptedException {
+        long beganMs = cluster.clock().nowMs();
+        String broken = "";
+        try {
+            setUp(audience);
+            audience.onReady();
+            if (challenge != null) {
+                challenge.prepare(audience);
+            }
+            int number = 0;
+            for (Chapter chapter : lesson.chapters()) {
+                playChapter(++number, chapter, audience);
+            }
+        } catch (LessonFailedException
+                | ClusterException
+                | WorkloadException
+                | FaultSyntaxException
+                | InterruptException e) {
+            if (Thread.interrupted()) {
+                // The cluster and Kafka's clients report an interrupt with their own exceptions.
+                throw new InterruptedException("the lesson was ended");
+            }
+            broken = String.valueOf(e.getMessage());
+        }
+        if (challenge != null) {
+            challenge.end();
+        }
+        addNotReached();
+        Outcome outcome =
+                new Outcome(
+                        lesson.id(),
+                        timings,
+                        List.copyOf(results),
+                        new TreeMap<>(answers),
+                        broken,
+                        observer.uncausedFailures(),
+                        cluster.clock().nowMs() - beganMs);
+        audience.onEnd(outcome);
+        return outcome;
+    }
+
+    /// Waits until the cluster has reached the state of another one, or the time is over.
+    ///
+    /// @param withinMs the time limit, in the cluster's time
+    /// @return the state at the end of the wait
+    public Snapshot awaitState(Snapshot then, long withinMs) throws InterruptedException {
+        for (Expectation fact :
+                StateComparison.facts("", then, then.traffic().held() > 0, withinMs)) {
+            observer.await(_ -> observer.facts().holds(fact.condition().expression()), withinMs);
+        }
+        return observer.now();
+    }
+
+    private void addNotReached() {
+        Set<String> reached = new HashSet<>();
+        results.forEach(result -> reached.add(result.fact().id()));
+        for (Expectation fact : lesson.facts()) {
+            if (!reached.contains(fact.id())) {
+                results.add(FactResult.notReached(fact));
+            }
+        }
+    }
+
+    // ---- before the first step -----------------------------------------------------------------
+
+    private void setUp(Audience audience) throws InterruptedException {
+        cluster.awaitReady(ActionRunner.READY_MAX);
+        List<Action> first = new ArrayList<>();
+        lesson.topology().topics().forEach(topic -> first.add(new Action.CreateTopic(topic)));
+        first.addAll(lesson.topology().clients().consumers());
+        first.addAll(lesson.topology().clients().producers());
+        stepActions.setUp(first, audience);
+        repairs.settle();
+    }
+
+    // ---- steps ---------------------------------------------------------------------------------
+
+    private void playChapter(int number, Chapter chapter, Audience audience)
+            throws InterruptedException {
+        audience.onChapter(number, chapter);
+        long beganMs = cluster.clock().nowMs();
+        List<ContinuousCheck> checks = observer.startChecks(chapter.throughout());
+        boolean isFinished = false;
+        try {
+            int step = 0;
+            for (Step each : chapter.steps()) {
+                if (step > 0) {
+                    awaitContinue(audience);
+                }
+                Step next = challenge == null ? each : challenge.withChanges(each);
+                playStep(number + "." + ++step, next, audience);
+            }
+            isFinished = true;
+        } finally {
+            observer.stopChecks(checks);
+            for (ContinuousCheck check : checks) {
+                FactResult result = check.result(sinceMs(beganMs));
+                // If the chapter was not finished, only a violation is a result.
+                if (isFinished || !result.holds()) {
+                    add(result, audience);
+                }
+            }
+        }
+        // The student sees the results for the whole chapter and can now try other things.
+        awaitContinue(audience);
+    }
+
+    private void awaitContinue(Audience audience) throws InterruptedException {
+        audience.awaitContinue();
+        log(new ActionLog.Continued(cluster.clock().nowMs()));
+    }
+
+    private void playStep(String number, Step step, Audience audience) throws InterruptedException {
+        observer.nameKnown(step.lets());
+        audience.onStep(number, step.withValues(observer.facts()));
+        stepActions.repairBefore(step, audience);
+        for (Binding binding : step.lets()) {
+            repairs.untilDone(
+                    () -> observer.name(binding, Math.min(Wait.WITHIN_MS, waitMsMax)),
+                    audience.texts().say(PanelText.NOT_AS_NEEDED),
+                    audience);
+        }
+        Step begun = step.withValues(observer.facts());
+        if (!begun.narration().isEmpty()) {
+            audience.onNarration(begun.narration());
+        }
+        audience.onLook(step.directive().resolve(observer.facts()));
+        Question question = step.question();
+        Question asked = begun.question();
+        OptionalLong answer = OptionalLong.empty();
+        if (asked != null) {
+            answer = audience.awaitAnswer(asked);
+            log(new ActionLog.Answer(cluster.clock().nowMs(), answer));
+        }
+        actAndCheck(begun, audience);
+        if (question != null && asked != null && !repairs.hasGivenUp()) {
+            AnswerResult result = verdict(asked, answer, audience);
+            if (result != null) {
+                answers.put(number, AnswerChecker.text(question, result.right()));
+                audience.onVerdict(result);
+            }
+        }
+        Step ended = step.withValues(observer.facts());
+        if (repairs.hasGivenUp()) {
+            // The explanation would describe something that has not happened.
+            audience.onExplanation(audience.texts().say(repairs.whyGivenUp()));
+        } else if (!ended.explanation().isEmpty()) {
+            audience.onExplanation(ended.explanation());
+        }
+        audience.onStepDone(number, ended, observer.now());
+        repairs.settle();
+    }
+
+    private void log(ActionLog.Entry entry) {
+        executor.actionLog().add(entry);
+    }
+
+    /// Null if there is no right answer even after a second attempt: the user has changed too much.
+    private @Nullable AnswerResult verdict(Question asked, OptionalLong answer, Audience audience)
+            throws InterruptedException {
+        try {
+            return AnswerChecker.of(asked, answer, observer.facts());
+        } catch (LessonFailedException e) {
+            if (repairs.afterFailure(audience.texts().say(PanelText.NOT_AS_NEEDED), audience)
+                    == Repairs.Next.END) {
+                throw e;
+            }
+        }
+        try {
+            return AnswerChecker.of(asked, answer, observer.facts());
+        } catch (LessonFailedException e) {
+            return null;
+        }
+    }
+
+    private void actAndCheck(Step step, Audience audience) throws InterruptedException {
+        stepActions.awaitReader(step, audience);
+        long beganMs = cluster.clock().nowMs();
+        List<ContinuousCheck> checks = observer.startChecks(step.expectations());
+        Preview preview = new Preview(step.expectations(), audience);
+        Optional<LessonFailedException> failure;
+        try {
+            stepActions.run(step, audience);
+            failure = awaitAll(step.waits(), preview, audience);
+            ChallengeRun tested = step.expectations().isEmpty() ? null : challenge;
+            if (tested != null && failure.isEmpty()) {
+                tested.settle(audience);
+            }
+            long factMsMax = failure.isPresent() || repairs.hasGivenUp() ? 0 : waitMsMax;
+            for (Expectation fact : step.expectations()) {
+                if (!fact.isWatched()) {
+                    add(decide(fact, beganMs, factMsMax, preview), audience);
+                }
+            }
+            if (tested != null) {
+                tested.goOn();
+            }
+        } finally {
+            observer.stopChecks(checks);
+        }
+        checks.forEach(check -> add(check.result(sinceMs(beganMs)), audience));
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    private void add(FactResult result, Audience audience) {
+        results.add(result);
+        audience.onFact(result);
+    }
+
+    private long sinceMs(long beganMs) {
+        return cluster.clock().nowMs() - beganMs;
+    }
+
+    /// Waits for all conditions of a step. Returns the reason if one of them did not become true in
+    /// time and nobody wants to try again. The lesson then ends, and the facts of the step show the
+    /// state.
+    private Optional<LessonFailedException> awaitAll(
+            List<Wait> waits, Preview preview, Audience audience) throws InterruptedException {
+        for (Wait wait : waits) {
+            audience.onWait(wait.text());
+            Expression until = wait.until().expression();
+            long withinMs = Math.min(wait.withinMs(), waitMsMax);
+            ExpressionEvaluator evaluator = observer.awaitTrue(until, withinMs, preview);
+            String stillWaiting = audience.texts().say(PanelText.STILL_WAITING, wait.text());
+            while (!evaluator.holds(until)) {
+                switch (repairs.afterFailure(stillWaiting, audience)) {
+                    case TRY_AGAIN -> {
+                        audience.onWait(wait.text());
+                        evaluator = observer.awaitTrue(until, withinMs, preview);
+                    }
+                    case GO_ON -> {
+                        return Optional.empty();
+                    }
+                    case END -> {
+                        return Optional.of(
+                                new LessonFailedException(
+                                        waited(withinMs, audience)
+                                                + " for "
+                                                + wait.text()
+                                                + ", but "
+                                                + evaluator.found(until)
+                                                + runner.rejections()));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String waited(long withinMs, Audience audience) {
+        return cluster.clock().isPaused() && !audience.isPerson()
+                ? "time is paused and no person can resume it: waited"
+                : "waited " + withinMs + " ms";
+    }
+
+    /// Checks a fact at the end of its step.
+    ///
+    /// @param msMax the longest time to wait for the condition
+    private FactResult decide(Expectation fact, long beganMs, long msMax, Preview preview)
+            throws InterruptedException {
+        Expression condition = fact.condition().expression();
+        ExpressionEvaluator decided =
+                fact.when() == When.EVENTUALLY
+                        ? observer.awaitTrue(condition, Math.min(fact.withinMs(), msMax), preview)
+                        : observer.awaitReadable(condition);
+        boolean holds = decided.holds(condition);
+        return new FactResult(
+                fact,
+                true,
+                holds,
+                decided.found(condition),
+                sinceMs(beganMs),
+                holds ? "" : fact.otherwise(decided));
+    }
+
+    /// Runs an action and waits until it has taken effect. Does nothing if the effect is already
+    /// there.
+    ///
+    /// @param scripted true for a step of the lesson, false for a user
+    /// @throws LessonFailedException if it does not take effect
+    public void carryOut(Action action, boolean scripted) throws InterruptedException {
+        runner.carryOut(action, scripted);
+    }
+
+    /// Stops the clients and the cluster. A running lesson must be interrupted first.
+    @Override
+    public void close() {
+        if (isStored) {
+            // The last records and commits need brokers that answer.
+            cluster.clock().setSlowdown(1);
+            cluster.clock().resume();
+            workload.close();
+        } else {
+            workload.abort();
+        }
+        cluster.close();
+        observer.close();
+    }
+}

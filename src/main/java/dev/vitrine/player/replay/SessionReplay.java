@@ -1,0 +1,301 @@
+package dev.vitrine.player.replay;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.Route;
+import dev.vitrine.fault.TimeCommand;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.FaultTemplate;
+import dev.vitrine.lesson.Guidance;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Chapter;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.player.StateComparison;
+import dev.vitrine.projection.snapshot.FrameTraffic;
+import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.run.action.ActionLog;
+import dev.vitrine.run.action.ActionLog.Done;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.ProducerPlan;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+
+/// Turns the actions of free play into a lesson that leads to the same state.
+///
+/// 1. Each action is a step. The next step starts when the cluster has reached the recorded state,
+///    checked with a [StateComparison], or a little later than in the first run.
+/// 2. Topics get their replicas on the same brokers, so the same brokers lead. Topics that other
+///    clients created are created, too.
+/// 3. Producers send only the records of the first run, after each action ([ProducerReplay]). So
+///    the replay is as fast as the cluster allows.
+/// 4. Frames that were delivered by their number are delivered by their route.
+/// 5. At the end producers get their rates back, and time its speed.
+///
+/// Random results can differ. [#differences] lists the differences.
+public final class SessionReplay {
+    /// The longest time for an effect. Kafka's own timeouts are up to half a minute.
+    private static final long EFFECT_MS_MAX = 40_000;
+
+    /// How much longer than in the first run an effect may take.
+    private static final long LATE_MS = 3_000;
+
+    private final LongFunction<Snapshot> past;
+
+    /// The steps of the first chapter, which repeats the actions. The second chapter continues from
+    /// there.
+    private final List<Step> steps = new ArrayList<>();
+
+    private final ProducerReplay producers = new ProducerReplay();
+
+    /// The topics that exist after the steps so far, or that a client uses.
+    private final Set<String> topics = new HashSet<>();
+
+    /// Whether frames are held after the steps so far.
+    private boolean isHolding;
+
+    private final Snapshot then;
+    private final Lesson lesson;
+
+    private SessionReplay(
+            Lesson beginning, List<Done> entries, long untilMs, LongFunction<Snapshot> past) {
+        this.past = past;
+        this.then = past.apply(untilMs);
+        for (int i = 0; i < entries.size(); i++) {
+            Done entry = entries.get(i);
+            long nextMs = i + 1 < entries.size() ? entries.get(i + 1).atMs() - 1 : untilMs;
+            addEntry(entry, nextMs);
+        }
+        if (steps.isEmpty()) {
+            add(List.of(), then, LATE_MS);
+        }
+        Chapter replayed = new Chapter("Recorded actions", List.of(), List.copyOf(steps));
+        this.lesson =
+                beginning.withChapters(
+                        List.of(replayed, new Chapter("Continue", List.of(), List.of(lastStep()))));
+    }
+
+    /// @param beginning the lesson at the start of the run
+    /// @param past returns the state of the run at a time
+    public static SessionReplay of(
+            Lesson beginning, ActionLog actionLog, long untilMs, LongFunction<Snapshot> past) {
+        return new SessionReplay(beginning, actionLog.actionsUntil(untilMs), untilMs, past);
+    }
+
+    public Lesson lesson() {
+        return lesson;
+    }
+
+    /// Whether this is the last step that repeats actions. After it the cluster is in the final
+    /// state.
+    public boolean isLast(String number) {
+        return number.equals("1." + steps.size());
+    }
+
+    /// One sentence for each difference from the first run; empty if there is none.
+    public List<String> differences(Snapshot now) {
+        return StateComparison.differences(then, now);
+    }
+
+    // ---- steps ---------------------------------------------------------------------------------
+
+    private void addEntry(Done entry, long untilMs) {
+        List<Action> actions = new ArrayList<>();
+        if (steps.isEmpty()) {
+            actions.addAll(created(past.apply(entry.atMs() - 1), _ -> true));
+        }
+        Snapshot after = past.apply(untilMs);
+        actions.addAll(actionsOf(entry, after));
+        if (untilMs < entry.atMs()) {
+            // Between two actions in the same millisecond there was no time for an effect.
+            steps.add(step(actions, List.of()));
+        } else {
+            add(actions, after, effectMsMax(entry.atMs(), untilMs));
+        }
+    }
+
+    /// How long the effect of an action may take.
+    static long effectMsMax(long atMs, long untilMs) {
+        return Math.min(untilMs - atMs + LATE_MS, EFFECT_MS_MAX);
+    }
+
+    /// The actions that repeat an action.
+    ///
+    /// @param after the state after the action
+    private List<Action> actionsOf(Done entry, Snapshot after) {
+        return switch (entry.action()) {
+            case Action.Send send when !send.isAsPlanned() -> producers.send(send);
+            case Action.Send _, Action.Time _ -> List.of();
+            case Action.PauseClient(String client) when producers.has(client) -> {
+                producers.pause(client);
+                yield List.of();
+            }
+            case Action.ResumeClient(String client) when producers.has(client) -> {
+                producers.resume(client);
+                yield List.of();
+            }
+            case Action.CreateTopic(TopicPlan topic) -> {
+                topics.add(topic.name());
+                yield List.of(new Action.CreateTopic(topic.placedAsIn(then).placedAsIn(after)));
+            }
+            case Action.CreatePartitions creation -> List.of(placed(creation, entry.atMs(), after));
+            // The topic is created when it appears in the recording.
+            case Action.Unawaited(Action.CreateTopic _) -> List.of();
+            case Action.DeleteTopic(String topic) -> {
+                topics.remove(topic);
+                yield List.of(entry.action());
+            }
+            case Action.StartProducer(ProducerPlan plan) ->
+                    withTopics(List.of(plan.topic()), producers.start(plan), after);
+            case Action.StartConsumer(ConsumerPlan plan) ->
+                    withTopics(plan.topics(), List.of(entry.action()), after);
+            case Action.StopClient(String client) when producers.has(client) ->
+                    producers.stop(client, after);
+            case Action.DeleteKey deletion -> producers.delete(deletion);
+            case Action.Break(FaultTemplate template) -> {
+                Fault fault = template.fault();
+                isHolding =
+                        fault instanceof Fault.Hold
+                                || (isHolding && !(fault instanceof Fault.Release));
+                yield List.of(byRoute(entry, past));
+            }
+            case Action.PauseClient _,
+                    Action.ResumeClient _,
+                    Action.StopClient _,
+                    Action.CrashClient _,
+                    Action.Transact _,
+                    Action.AddBroker _,
+                    Action.Reassign _,
+                    Action.Elect _,
+                    Action.SetOffsets _,
+                    Action.Configure _,
+                    Action.Unawaited _ ->
+                    List.of(entry.action());
+        };
+    }
+
+    /// Puts the replicas of the new partitions on the same brokers.
+    private Action placed(Action.CreatePartitions creation, long atMs, Snapshot after) {
+        TopicView before = past.apply(atMs - 1).topic(creation.topic());
+        TopicView made = after.topic(creation.topic());
+        if (before == null || made == null || made.partitions().size() != creation.partitions()) {
+            return creation;
+        }
+        return new Action.CreatePartitions(
+                creation.topic(),
+                creation.partitions(),
+                TopicPlan.of(made)
+                        .replicas()
+                        .subList(before.partitions().size(), creation.partitions()));
+    }
+
+    /// Adds a step with these actions. It then sends the records of the first run and waits for the
+    /// recorded state.
+    private void add(List<Action> entries, Snapshot after, long withinMs) {
+        List<Action> actions = new ArrayList<>(entries);
+        actions.addAll(created(after, _ -> true));
+        actions.addAll(producers.sends(after));
+        steps.add(step(actions, StateComparison.facts(number(), after, isHolding, withinMs)));
+    }
+
+    /// Creates the topics of a client before it starts. Otherwise Kafka would create them on any
+    /// brokers.
+    private List<Action> withTopics(Collection<String> its, List<Action> start, Snapshot after) {
+        List<Action> actions = new ArrayList<>(created(after, topic -> its.contains(topic.name())));
+        topics.addAll(its);
+        actions.addAll(start);
+        return actions;
+    }
+
+    /// Creates missing topics, with their replicas on the same brokers.
+    private List<Action> created(Snapshot after, Predicate<TopicView> which) {
+        List<Action> created = new ArrayList<>();
+        for (TopicView topic : after.topics()) {
+            if (!topic.internal()
+                    && !topic.partitions().isEmpty()
+                    && which.test(topic)
+                    && topics.add(topic.name())) {
+                created.add(new Action.CreateTopic(TopicPlan.of(topic)));
+            }
+        }
+        return created;
+    }
+
+    /// The number of the next step.
+    private String number() {
+        return "1." + (steps.size() + 1);
+    }
+
+    private static Step step(List<Action> actions, List<Expectation> facts) {
+        return new Step(
+                "",
+                ViewDirective.UNCHANGED,
+                List.of(),
+                null,
+                List.copyOf(actions),
+                List.of(),
+                facts,
+                "",
+                "",
+                Guidance.NONE);
+    }
+
+    private Step lastStep() {
+        List<Action> actions = new ArrayList<>(producers.resumeAll());
+        actions.addAll(pace(then.traffic()));
+        return step(actions, List.of());
+    }
+
+    // ---- as it was -----------------------------------------------------------------------------
+
+    /// Translates an action for another cluster: a frame has another number there, but the same
+    /// route.
+    static Action byRoute(Done entry, LongFunction<Snapshot> past) {
+        if (!(entry.action() instanceof Action.Break(FaultTemplate template))) {
+            return entry.action();
+        }
+        return switch (template.fault()) {
+            case Fault.DeliverFrame(long frame) ->
+                    Action.of(new Fault.Deliver(route(frame, entry.atMs(), past)));
+            case Fault.DelayFrame(long frame, int _) ->
+                    Action.of(new Fault.Deliver(route(frame, entry.atMs(), past)));
+            case Fault.SwallowFrame(long frame) ->
+                    Action.of(new Fault.Swallow(route(frame, entry.atMs(), past)));
+            case Fault.Deliver _, Fault.Swallow _, Fault.OfNode _, Fault.OfLinks _ ->
+                    entry.action();
+        };
+    }
+
+    private static Route route(long frame, long atMs, LongFunction<Snapshot> past) {
+        Held parked = past.apply(atMs - 1).traffic().frame(frame);
+        if (parked == null) {
+            return Route.ALL;
+        }
+        return new Route(
+                parked.apiKey() < 0 ? "" : Fault.apiName(parked.apiKey()),
+                parked.asker(),
+                parked.asked(),
+                parked.toController());
+    }
+
+    /// The actions that restore the speed of the time.
+    static List<Action> pace(FrameTraffic then) {
+        List<Action> actions = new ArrayList<>();
+        if (then.slowdown() > 1) {
+            actions.add(Action.of(new TimeCommand.SlowDown(then.slowdown())));
+        }
+        if (then.paused()) {
+            actions.add(Action.of(new TimeCommand.StandStill()));
+        }
+        return actions;
+    }
+}

@@ -1,0 +1,90 @@
+package dev.vitrine.run;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.LoggedRecords;
+import dev.vitrine.live.Payload;
+import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.Workload;
+
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Turns log records into text.
+public final class LogReadText {
+    /// Maximum characters of a shown key, value and header.
+    static final int KEY_CHARS_MAX = 40;
+
+    static final int VALUE_CHARS_MAX = 120;
+    static final int HEADER_CHARS_MAX = 24;
+
+    private static final String NONE = "–";
+    private static final String TOMBSTONE = "(tombstone)";
+
+    private LogReadText() {}
+
+    /// Finds the id of a record, like [Workload#idOf].
+    public interface Ids {
+        @Nullable RecordId idOf(byte @Nullable [] runHeader, byte @Nullable [] value);
+    }
+
+    public static LogRange of(LoggedRecords answer, Ids ids) {
+        return new LogRange(
+                answer.from(),
+                answer.to(),
+                answer.records().stream().map(record -> row(record, ids)).toList(),
+                List.of());
+    }
+
+    static RecordRow row(LoggedRecord record, Ids ids) {
+        String headers =
+                record.headers().stream()
+                        .map(each -> each.key() + "=" + text(each.value(), HEADER_CHARS_MAX, NONE))
+                        .collect(Collectors.joining(", "));
+        String producer =
+                record.producerId() < 0
+                        ? ""
+                        : say("producer %s, sequence %s", record.producerId(), record.sequence());
+        return new RecordRow(
+                record.offset(),
+                record.leaderEpoch(),
+                record.timestampMs(),
+                text(record.key(), KEY_CHARS_MAX, NONE),
+                text(record.value(), VALUE_CHARS_MAX, TOMBSTONE),
+                headers,
+                producer,
+                record.producerId(),
+                record.control() ? control(record.key()) : null,
+                ids.idOf(record.header(Workload.RUN_HEADER), bytes(record.value())));
+    }
+
+    private static RecordRow.Control control(@Nullable Payload key) {
+        byte[] bytes = bytes(key);
+        if (bytes == null) {
+            return RecordRow.Control.OTHER;
+        }
+        try {
+            return switch (ControlRecordType.parse(ByteBuffer.wrap(bytes))) {
+                case COMMIT -> RecordRow.Control.COMMIT;
+                case ABORT -> RecordRow.Control.ABORT;
+                default -> RecordRow.Control.OTHER;
+            };
+        } catch (InvalidRecordException e) {
+            return RecordRow.Control.OTHER;
+        }
+    }
+
+    private static byte @Nullable [] bytes(@Nullable Payload payload) {
+        return payload == null ? null : payload.bytes();
+    }
+
+    private static String text(@Nullable Payload payload, int charsMax, String none) {
+        return payload == null ? none : payload.text(charsMax);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.vitrine.run;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.workload.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+/// A record of a log as text.
+///
+/// @param key `–` for none
+/// @param value text or hexadecimal digits, cut with an ellipsis; `(tombstone)` for none
+/// @param headers `trace=17, run=x`, cut in the same way; empty for none
+/// @param producer `producer 7, sequence 12`; empty without idempotence
+/// @param producerId -1 without idempotence
+/// @param control the kind of a control record; null for a record that consumers get
+/// @param id of a record from a client in this process; null for others
+public record RecordRow(
+        long offset,
+        int leaderEpoch,
+        long timestampMs,
+        String key,
+        String value,
+        String headers,
+        String producer,
+        long producerId,
+        @Nullable Control control,
+        @Nullable RecordId id) {
+    /// The kinds of Kafka's control records.
+    public enum Control {
+        /// The marker of a committed transaction.
+        COMMIT,
+        /// The marker of an aborted transaction.
+        ABORT,
+        /// Of the controllers' quorum.
+        OTHER
+    }
+
+    /// A record whose content is unknown.
+    public static RecordRow unknown(long offset, int leaderEpoch) {
+        return new RecordRow(
+                offset, leaderEpoch, -1, "?", say("(not recorded)"), "", "", -1, null, null);
+    }
+}

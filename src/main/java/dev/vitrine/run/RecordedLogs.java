@@ -1,0 +1,96 @@
+package dev.vitrine.run;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.Payload;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongToIntFunction;
+
+/// What a node's log held at a moment of a recording. The snapshot has the offsets and epochs, the
+/// recording the records.
+public record RecordedLogs(RecordedMoment then) {
+    /// The offsets in which later records with the same key are looked for.
+    private static final int COMPACTED_MAX = 10_000;
+
+    /// @throws IllegalStateException when there was no such log
+    public LogRange read(TopicPartition id, int node, long fromOffset, int recordsMax) {
+        TopicView topic =
+                then.snapshot().topics().stream()
+                        .filter(each -> each.name().equals(id.topic()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalStateException(
+                                        "There was no topic " + id.topic() + "."));
+        PartitionView partition = then.snapshot().partition(id.topic(), id.partition());
+        ReplicaView log = partition == null ? null : partition.log(node);
+        if (log == null) {
+            throw new IllegalStateException("Broker " + node + " had no copy of " + id + ".");
+        }
+        long from = Math.max(fromOffset, log.logStartOffset());
+        long to = Math.max(from, Math.min(log.logEndOffset(), from + recordsMax));
+        List<RecordRow> cutOff = new ArrayList<>();
+        for (Ghost ghost : log.ghosts()) {
+            long first = Math.max(ghost.range().from(), fromOffset);
+            long end = Math.min(ghost.range().to(), fromOffset + recordsMax);
+            cutOff.addAll(rows(topic.topicId(), id.partition(), first, end, ghost::epochAt));
+        }
+        List<RecordRow> rows = rows(topic.topicId(), id.partition(), from, to, log::epochAt);
+        if (from < log.compactedTo()) {
+            compact(rows, topic.topicId(), log, from);
+        }
+        return new LogRange(from, to, rows, cutOff);
+    }
+
+    /// Removes the records that compaction has removed. A recording does not store which ones, but
+    /// of each key only the last one is left, or nothing if that was a tombstone.
+    private void compact(List<RecordRow> rows, String topicId, ReplicaView log, long from) {
+        long to = Math.min(log.compactedTo(), from + COMPACTED_MAX);
+        Map<Long, LoggedRecord> known =
+                then.run().records(topicId, log.id().partition(), from, to, log::epochAt);
+        boolean isLast = to == log.compactedTo();
+        Set<Payload> later = new HashSet<>();
+        Set<Long> left = new HashSet<>();
+        Set<Long> removed = new HashSet<>();
+        for (long offset = to - 1; offset >= from; offset--) {
+            LoggedRecord record = known.get(offset);
+            Payload key = record == null ? null : record.key();
+            isLast &= key != null;
+            if (key != null && !later.add(key)) {
+                removed.add(offset);
+            } else if (isLast && record != null && record.value() != null) {
+                left.add(offset);
+            }
+        }
+        rows.removeIf(row -> removed.contains(row.offset()));
+        rows.replaceAll(row ->
+                row.offset() >= log.compactedTo() || left.contains(row.offset())
+                        ? row
+                        : RecordRow.unknown(row.offset(), row.leaderEpoch()));
+    }
+
+    private List<RecordRow> rows(
+            String topicId, int partition, long from, long to, LongToIntFunction epochAt) {
+        List<RecordRow> rows = new ArrayList<>();
+        if (from >= to) {
+            return rows;
+        }
+        Map<Long, LoggedRecord> known = then.run().records(topicId, partition, from, to, epochAt);
+        for (long offset = from; offset < to; offset++) {
+            LoggedRecord record = known.get(offset);
+            rows.add(
+                    record == null
+                            ? RecordRow.unknown(offset, epochAt.applyAsInt(offset))
+                            : LogReadText.row(record, then.ledger()::idOf));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,289 @@
+package dev.vitrine.run.action;
+
+import dev.vitrine.fault.FaultSyntaxException;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.FaultTemplate;
+import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.expression.SymbolTable;
+import dev.vitrine.lesson.file.ActionReader;
+import dev.vitrine.lesson.json.Json;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.NodeStatus;
+import dev.vitrine.live.TimeLimit;
+import dev.vitrine.workload.Administrator;
+import dev.vitrine.workload.Administrator.Owner;
+import dev.vitrine.workload.ProducerPlan;
+import dev.vitrine.workload.Workload;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/// Runs actions on a cluster and its clients. They come from the steps of a lesson, the buttons of
+/// the window and the lines that `serve` reads. There is no other way to run an action, so the
+/// [ActionLog] is complete.
+///
+/// Any thread may call.
+public final class ActionExecutor {
+    /// The source that error messages name.
+    private static final String LINE = "line";
+
+    /// The setting of a client with the addresses that it tries first.
+    private static final String BOOTSTRAP = "bootstrap.servers";
+
+    private static final String BROKER = "broker ";
+
+    /// How long every broker may need to learn an administrative change, also on a slow machine. A
+    /// broker that is cut off counts until it is fenced.
+    private static final Duration PROPAGATION_MAX = Duration.ofSeconds(5);
+
+    /// How long a broker may need to stop and to start again for a new setting.
+    private static final long STOP_MS_MAX = 20_000;
+
+    private static final Duration READY_MAX = Duration.ofSeconds(20);
+
+    /// The most unawaited requests without an answer.
+    static final int UNAWAITED_MAX = 20;
+
+    private final Cluster cluster;
+    private final Workload workload;
+    private final TimingPreset timings;
+    private final ActionLog actionLog = new ActionLog();
+    private final Semaphore unawaited = new Semaphore(UNAWAITED_MAX);
+
+    /// Throws an exception for a user's action that is not allowed now.
+    private volatile Consumer<Action> limits = _ -> {};
+
+    /// @param timings the default settings of consumers
+    public ActionExecutor(Cluster cluster, Workload workload, TimingPreset timings) {
+        this.cluster = cluster;
+        this.workload = workload;
+        this.timings = timings;
+    }
+
+    /// Limits what users can do from now on. Steps of a lesson can do everything.
+    ///
+    /// @param limits throws a [ClusterException] with one sentence for an action that is not
+    ///   allowed
+    public void setLimits(Consumer<Action> limits) {
+        this.limits = limits;
+    }
+
+    /// All actions so far.
+    public ActionLog actionLog() {
+        return actionLog;
+    }
+
+    /// Parses a line: a [dev.vitrine.fault.Fault], a [dev.vitrine.fault.TimeCommand], or an action
+    /// in JSON as in a lesson's step. The JSON can name topics and clients that exist now.
+    ///
+    /// @throws FaultSyntaxException with one sentence if the line is none of them
+    /// @throws LessonFileException if the JSON is not an action
+    public Action read(String line) {
+        if (!line.startsWith("{")) {
+            return Action.parse(line);
+        }
+        Json json = Json.parse(LINE, line);
+        if (cluster.clock().isPaused()) {
+            throw new ClusterException("can't run an action in JSON while time is paused");
+        }
+        SymbolTable symbols = SymbolTable.of(cluster.nodeIds().size(), 0);
+        symbols.partitions().putAll(workload.administrator().partitions());
+        for (String client : workload.clients()) {
+            ProducerPlan plan = workload.producerPlan(client);
+            if (plan == null) {
+                symbols.consumers().add(client);
+            } else {
+                symbols.producers().add(client);
+                symbols.keys().addAll(plan.keys());
+            }
+        }
+        return new ActionReader(LINE).read(json, symbols);
+    }
+
+    /// Runs an action and adds it to the log.
+    ///
+    /// @param scripted true for a step of a lesson, false for a user
+    /// @return completes when the action has taken effect, for example when a stopped broker is
+    ///   down
+    /// @throws ClusterException with one sentence if the action is not possible
+    /// @throws dev.vitrine.workload.WorkloadException in the same way
+    public CompletableFuture<Void> carryOut(Action action, boolean scripted) {
+        if (!scripted) {
+            limits.accept(action);
+        }
+        return logged(action, scripted);
+    }
+
+    /// Runs a user's action. A client that runs already is stopped first, and starts again with the
+    /// other settings.
+    ///
+    /// @return as [#carryOut]
+    /// @throws ClusterException as [#carryOut]; if the action is not allowed, the client still runs
+    @SuppressWarnings("FutureReturnValueIgnored") // StopClient is complete at once, or throws.
+    public CompletableFuture<Void> change(Action action) {
+        limits.accept(action);
+        String client =
+                switch (action) {
+                    case Action.StartProducer(var plan) -> plan.name();
+                    case Action.StartConsumer(var plan) -> plan.name();
+                    default -> "";
+                };
+        if (workload.clients().contains(client)) {
+            logged(new Action.StopClient(client), false);
+        }
+        return logged(action, false);
+    }
+
+    private CompletableFuture<Void> logged(Action action, boolean scripted) {
+        if (scripted) {
+            return begunAndLogged(action, true);
+        }
+        // Otherwise the lesson could see the effect before the log has the action. It would take
+        // the effect for an accident, and offer to repair it.
+        synchronized (actionLog) {
+            return begunAndLogged(action, false);
+        }
+    }
+
+    private CompletableFuture<Void> begunAndLogged(Action action, boolean scripted) {
+        long atMs = cluster.clock().nowMs();
+        CompletableFuture<Void> effect = begin(action);
+        actionLog.add(new ActionLog.Done(atMs, action, scripted));
+        return effect;
+    }
+
+    private CompletableFuture<Void> begin(Action action) {
+        switch (action) {
+            case Action.Break(FaultTemplate template) -> {
+                return cluster.apply(template.fault());
+            }
+            case Action.Time(var command) -> {
+                return cluster.apply(command);
+            }
+            case Action.Unawaited(Action.Administrative request) -> {
+                return startUnawaited(request);
+            }
+            case Action.AddBroker() -> cluster.addBroker();
+            case Action.Administrative request -> sendAndWait(request);
+            case Action.StartProducer(var plan) ->
+                    workload.startProducer(plan.with(BOOTSTRAP, firstAddress(plan.settings())));
+            case Action.StartConsumer(var plan) ->
+                    workload.startConsumer(
+                            plan.withDefaults(timings.settings(TimingPreset.Where.CONSUMER))
+                                    .with(BOOTSTRAP, firstAddress(plan.settings())));
+            case Action.StopClient(String client) -> workload.stop(client);
+            case Action.CrashClient(String client) -> workload.crash(client);
+            case Action.PauseClient(String client) -> workload.pause(client);
+            case Action.ResumeClient(String client) -> workload.resume(client);
+            case Action.Send(String producer, int records, int partition, var key, var value) ->
+                    workload.send(producer, records, partition, key, value);
+            case Action.DeleteKey(String producer, String key) -> workload.delete(producer, key);
+            case Action.Transact(String producer, var call) -> workload.call(producer, call);
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /// The address that a client starts with, if its settings name a broker: `broker 2`. Otherwise
+    /// empty: the client knows all brokers.
+    private String firstAddress(Map<String, String> settings) {
+        String named = settings.getOrDefault(BOOTSTRAP, "");
+        if (!named.startsWith(BROKER)) {
+            return named;
+        }
+        int broker = Integer.parseInt(named.substring(BROKER.length()));
+        return cluster.nodes().stream()
+                .filter(node -> node.node() == broker && node.role().isBroker())
+                .map(node -> "127.0.0.1:" + node.brokerPort())
+                .findFirst()
+                .orElseThrow(() -> new ClusterException("there is no broker " + broker));
+    }
+
+    private CompletableFuture<Void> startUnawaited(Action.Administrative request) {
+        if (!unawaited.tryAcquire()) {
+            throw new ClusterException(
+                    "the cluster has not answered " + UNAWAITED_MAX + " earlier requests yet");
+        }
+        return RetryingRequest.begin(request.text(), () -> send(request))
+                .whenComplete((_, _) -> unawaited.release());
+    }
+
+    private void sendAndWait(Action.Administrative request) {
+        if (cluster.clock().isPaused()) {
+            // The caller would wait for an answer and could not resume time.
+            throw new ClusterException("can't run \"" + request.text() + "\" while time is paused");
+        }
+        send(request);
+        cluster.awaitPropagation(PROPAGATION_MAX);
+    }
+
+    private void send(Action.Administrative request) {
+        Administrator administrator = workload.administrator();
+        switch (request) {
+            case Action.CreateTopic(TopicPlan topic) -> create(topic);
+            case Action.CreatePartitions(String topic, int partitions, var replicas) ->
+                    administrator.createPartitions(topic, partitions, replicas);
+            case Action.DeleteTopic(String topic) -> administrator.deleteTopic(topic);
+            case Action.Reassign(var id, var replicas) ->
+                    administrator.reassign(id.topic(), id.partition(), replicas);
+            case Action.Elect(var id, boolean unclean) ->
+                    administrator.elect(id.topic(), id.partition(), unclean);
+            case Action.SetOffsets(var offsets) -> administrator.setOffsets(offsets);
+            case Action.Configure configure when configure.restartsBrokers() ->
+                    brokersOf(configure.owner()).forEach(broker -> restart(broker, configure));
+            case Action.Configure(Owner owner, String setting, var value) ->
+                    administrator.set(owner, setting, value);
+        }
+    }
+
+    private List<Integer> brokersOf(Owner owner) {
+        return switch (owner) {
+            case Owner.Broker(int id) -> List.of(id);
+            case Owner.AllBrokers() ->
+                    cluster.nodes().stream()
+                            .filter(node -> node.role().isBroker())
+                            .map(NodeStatus::node)
+                            .toList();
+            case Owner.Topic _, Owner.Group _ -> List.of();
+        };
+    }
+
+    /// Changes a setting in a broker's properties file, and restarts the broker if it runs.
+    private void restart(int broker, Action.Configure with) {
+        boolean isDown =
+                cluster.nodes().stream()
+                        .anyMatch(node ->
+                                node.node() == broker && node.state() == NodeStatus.State.DOWN);
+        cluster.setAtStart(broker, with.setting(), with.value());
+        if (isDown) {
+            return;
+        }
+        try {
+            TimeLimit.get(cluster.stop(broker), STOP_MS_MAX);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new ClusterException("broker " + broker + " did not stop", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterException("interrupted while broker " + broker + " stopped", e);
+        }
+        cluster.restart(broker);
+        cluster.awaitReady(READY_MAX);
+    }
+
+    private void create(TopicPlan topic) {
+        Administrator administrator = workload.administrator();
+        if (topic.replicas().isEmpty()) {
+            administrator.createTopic(
+                    topic.name(), topic.partitions(), topic.replicationFactor(), topic.settings());
+        } else {
+            administrator.createTopic(topic.name(), topic.replicas(), topic.settings());
+        }
+    }
+}

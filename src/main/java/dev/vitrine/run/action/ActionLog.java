@@ -1,0 +1,70 @@
+package dev.vitrine.run.action;
+
+import dev.vitrine.lesson.Action;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+
+/// All actions on a cluster, by the steps of a lesson and by the user, with the cluster's time. A
+/// run can be repeated from it up to any moment: a `SessionReplay` repeats free play, a
+/// `ReplayAudience` repeats a lesson.
+///
+/// Any thread may call.
+public final class ActionLog {
+    /// The most entries of a run. Later actions are not logged, and [#fullAtMs] is the time of the
+    /// first of them.
+    public static final int ENTRIES_MAX = 10_000;
+
+    public sealed interface Entry {
+        long atMs();
+    }
+
+    /// An action.
+    ///
+    /// @param atMs when the action began
+    /// @param scripted true for a step of the lesson, false for the user
+    public record Done(long atMs, Action action, boolean scripted) implements Entry {}
+
+    /// The student answered a question; empty for no answer.
+    public record Answer(long atMs, OptionalLong answer) implements Entry {}
+
+    /// The student continued to the next step.
+    public record Continued(long atMs) implements Entry {}
+
+    /// The student has read a step and wants to see what happens, or has had his turn.
+    public record Shown(long atMs) implements Entry {}
+
+    /// The user has let the lesson restore what it needs.
+    public record Repaired(long atMs) implements Entry {}
+
+    private final List<Entry> entries = new ArrayList<>();
+    private long fullAtMs = Long.MAX_VALUE;
+
+    public synchronized void add(Entry entry) {
+        if (entries.size() < ENTRIES_MAX) {
+            entries.add(entry);
+        } else {
+            fullAtMs = Math.min(fullAtMs, entry.atMs());
+        }
+    }
+
+    /// The time of the first action that was not logged; [Long#MAX_VALUE] if all were.
+    public synchronized long fullAtMs() {
+        return fullAtMs;
+    }
+
+    /// The actions up to a time, in order.
+    public List<Done> actionsUntil(long ms) {
+        return until(ms).stream().filter(Done.class::isInstance).map(Done.class::cast).toList();
+    }
+
+    /// All entries up to a time, in order.
+    public synchronized List<Entry> until(long ms) {
+        return entries.stream()
+                .filter(entry -> entry.atMs() <= ms)
+                .sorted(Comparator.comparingLong(Entry::atMs))
+                .toList();
+    }
+}

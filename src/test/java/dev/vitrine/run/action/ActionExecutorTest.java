@@ -1,0 +1,261 @@
+package dev.vitrine.run.action;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.FaultSyntaxException;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.live.NodeStatus;
+import dev.vitrine.live.Subscription;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
+import dev.vitrine.run.action.ActionLog.Done;
+import dev.vitrine.workload.Administrator.Owner;
+
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+@Timeout(60)
+@Tag("slow")
+final class ActionExecutorTest {
+    private final EventHub hub = new EventHub();
+    private Player player;
+    private ActionExecutor hand;
+
+    @BeforeEach
+    void aCluster() throws InterruptedException {
+        player =
+                Player.open(
+                        Lesson.ofFreePlay(3, Map.of()),
+                        TimingPreset.CLASSROOM,
+                        hub,
+                        config -> config);
+        player.play(new Audience() {});
+        hand = player.executor();
+    }
+
+    @AfterEach
+    void close() {
+        player.close();
+    }
+
+    private void does(String line) {
+        hand.carryOut(hand.read(line), false).join();
+    }
+
+    @Test
+    void linesCanUseAllActionsOfLessons() {
+        does("{ \"createTopic\": { \"name\": \"orders\", \"partitions\": 2 } }");
+        does(
+                "{ \"startProducer\": { \"name\": \"shop\", \"topic\": \"orders\","
+                        + " \"keys\": [\"ann\"] } }");
+        does("{ \"send\": { \"producer\": \"shop\", \"records\": 3, \"partition\": 1 } }");
+        does("{ \"deleteKey\": { \"producer\": \"shop\", \"key\": \"ann\" } }");
+        does(
+                "{ \"startProducer\": { \"name\": \"bank\", \"topic\": \"orders\","
+                        + " \"transactionalId\": \"bank\" } }");
+        does("{ \"beginTransaction\": \"bank\" }");
+        does("{ \"abortTransaction\": \"bank\" }");
+        does("hold FETCH 2->1");
+        does("{ \"fault\": \"slow-disk 2 5\" }");
+
+        assertThat(player.workload().administrator().partitions()).containsEntry("orders", 2);
+        assertThat(player.workload().clients()).containsExactly("bank", "shop");
+        assertThat(player.cluster().faults())
+                .containsExactlyInAnyOrder(
+                        Fault.parse("hold FETCH 2->1"), new Fault.SlowDisk(2, 5));
+        assertThat(hand.actionLog().until(Long.MAX_VALUE))
+                .extracting(entry -> ((Done) entry).action().text())
+                .containsExactly(
+                        "create topic orders",
+                        "start producer shop on orders, acks=all",
+                        "shop sends 3 records to partition 1",
+                        "shop deletes ann",
+                        "start producer bank on orders, acks=all",
+                        "bank begins a transaction",
+                        "bank aborts its transaction",
+                        "hold FETCH 2->1",
+                        "slow-disk 2 5");
+    }
+
+    @Test
+    void unawaitedRequestDoesNotBlock() {
+        String unawaited = "{ \"createTopic\": { \"name\": \"orders\" }, \"unawaited\": true }";
+
+        assertThat(hand.read(unawaited).isAwaited()).isFalse();
+    }
+
+    @Test
+    void numberOfUnawaitedRequestsIsLimited() {
+        player.cluster().clock().pause();
+        for (int i = 0; i < ActionExecutor.UNAWAITED_MAX; i++) {
+            hand.carryOut(unawaited(i), false);
+        }
+
+        assertThatExceptionOfType(ClusterException.class)
+                .isThrownBy(() -> hand.carryOut(unawaited(-1), false))
+                .withMessage("the cluster has not answered 20 earlier requests yet");
+    }
+
+    private static Action unawaited(int number) {
+        return new Action.Unawaited(new Action.DeleteTopic("orders" + number));
+    }
+
+    @Test
+    void administrativeChangeReachesEveryBroker() {
+        List.of("1->2", "1->3", "2->1", "2->3", "3->1", "3->2")
+                .forEach(link -> does("delay FETCH " + link + " 150"));
+        try (Subscription events = hub.open(1 << 16)) {
+            does("{ \"createTopic\": { \"name\": \"orders\" } }");
+
+            Set<Integer> heard = new TreeSet<>();
+            events.drain(event -> {
+                if (event instanceof Event.TopicCreated created) {
+                    heard.add(created.node());
+                }
+            });
+            assertThat(heard).containsExactly(1, 2, 3);
+        }
+    }
+
+    @Test
+    void brokersRestartForASettingThatTheyReadWhenTheyStart() {
+        does("kill 3");
+
+        does(
+                "{ \"configure\": { \"allBrokers\": true, \"setting\": \"num.partitions\","
+                        + " \"value\": 4 } }");
+
+        assertThat(player.cluster().nodes())
+                .extracting(NodeStatus::state)
+                .containsExactly(
+                        NodeStatus.State.RUNNING, NodeStatus.State.RUNNING, NodeStatus.State.DOWN);
+        does("restart 3");
+        player.cluster().awaitReady(Duration.ofSeconds(30));
+        for (int broker = 1; broker <= 3; broker++) {
+            assertThat(setting(broker, "num.partitions")).isEqualTo("4");
+        }
+    }
+
+    private String setting(int broker, String name) {
+        return player.workload().administrator().settings(new Owner.Broker(broker)).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .value();
+    }
+
+    @Test
+    void nobodyReachesABrokerThatAdvertisesAnUnusedPort() throws Exception {
+        does("{ \"createTopic\": { \"name\": \"orders\", \"replicas\": [[2]] } }");
+        advertise("PLAINTEXT://127.0.0.1:unused");
+        try (Subscription events = hub.open(1 << 16)) {
+            does(
+                    "{ \"startProducer\": { \"name\": \"shop\", \"topic\": \"orders\","
+                            + " \"settings\": { \"bootstrap.servers\": \"broker 2\" } } }");
+            does("{ \"send\": { \"producer\": \"shop\" } }");
+
+            // It gets the metadata, cannot connect, and asks again.
+            await(events, 3, event -> isRequest(event, ApiKeys.METADATA));
+            assertThat(player.workload().ledger().produced("shop").pending()).isEqualTo(1);
+
+            does("{ \"configure\": { \"broker\": 2, \"setting\": \"advertised.listeners\" } }");
+
+            await(events, 1, event -> isRequest(event, ApiKeys.PRODUCE));
+        }
+    }
+
+    private void advertise(String address) {
+        does(
+                "{ \"configure\": { \"broker\": 2, \"setting\": \"advertised.listeners\","
+                        + " \"value\": \""
+                        + address
+                        + "\" } }");
+    }
+
+    private static boolean isRequest(Event event, ApiKeys api) {
+        return event instanceof Event.RequestReceived request
+                && request.clientId().equals("shop")
+                && request.api().equals(api.name);
+    }
+
+    private static void await(Subscription events, int times, Predicate<Event> wanted)
+            throws InterruptedException {
+        int[] left = {times};
+        while (left[0] > 0) {
+            events.drain(event -> left[0] -= wanted.test(event) ? 1 : 0);
+            if (left[0] > 0) {
+                events.await(Duration.ofSeconds(1));
+            }
+        }
+    }
+
+    @Test
+    void brokerAdvertisesOnlyThisComputer() throws IOException {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThatExceptionOfType(ClusterException.class)
+                    .isThrownBy(() -> advertise("PLAINTEXT://127.0.0.1:" + other.getLocalPort()))
+                    .withMessageStartingWith("cannot advertise port " + other.getLocalPort());
+        }
+        assertThatExceptionOfType(ClusterException.class)
+                .isThrownBy(() -> advertise("PLAINTEXT://kafka:9092"))
+                .withMessage(
+                        "advertised.listeners must be PLAINTEXT://127.0.0.1: and a port, or the"
+                                + " word unused for a port at which nobody listens");
+        assertThatExceptionOfType(ClusterException.class)
+                .isThrownBy(() ->
+                        does(
+                                "{ \"configure\": { \"broker\": 2, \"setting\": \"node.id\","
+                                        + " \"value\": 7 } }"))
+                .withMessage("node.id cannot be set: each node has its own value");
+    }
+
+    @Test
+    void failedActionIsNotLogged() {
+        assertThatExceptionOfType(ClusterException.class)
+                .isThrownBy(() -> does("restart 2"))
+                .withMessage("node 2 is not down");
+        assertThatExceptionOfType(FaultSyntaxException.class).isThrownBy(() -> does("dance"));
+        assertThatExceptionOfType(LessonFileException.class)
+                .isThrownBy(() -> does("{ \"stopClient\": \"shop\" }"))
+                .withMessageContaining("there is no client \"shop\"");
+
+        assertThat(hand.actionLog().until(Long.MAX_VALUE)).isEmpty();
+    }
+
+    @Test
+    void administrativeActionIsRejectedWhileTimeIsPaused() {
+        player.cluster().clock().pause();
+        TopicPlan orders = new TopicPlan("orders", 1, 1, List.of(), Map.of());
+
+        assertThatExceptionOfType(ClusterException.class)
+                .isThrownBy(() -> hand.carryOut(new Action.CreateTopic(orders), false))
+                .withMessage("can't run \"create topic orders\" while time is paused");
+        assertThatExceptionOfType(ClusterException.class)
+                .isThrownBy(() -> hand.read("{ \"stopClient\": \"shop\" }"))
+                .withMessage("can't run an action in JSON while time is paused");
+        assertThat(hand.actionLog().until(Long.MAX_VALUE)).isEmpty();
+    }
+}
