@@ -66,25 +66,17 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.Limits", "lines of limits.txt"),
                     Map.entry("ui.model.Naming", "what a person types"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
-                    Map.entry("ui.stage.CardPart", "words, to break lines, and states of elements"),
+                    Map.entry("ui.stage.CardPart", "words, to break lines"),
                     Map.entry("ui.stage.ClientCards", "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.ProducerSummary", "a producer's rate, to shorten its unit"),
-                    Map.entry("ui.stage.Pulsing", "states of drawn elements"),
                     Map.entry("ui.stage.RecordMeasures", "a producer's keys, to measure them"),
                     Map.entry(
                             "ui.stage.RecordText",
                             "the key and value of a record, to shorten them"),
-                    Map.entry("ui.view.charts.ChartsView", "the state of a drawn element"),
-                    Map.entry("ui.view.charts.MetricStrip", "ids of drawn elements"),
-                    Map.entry("ui.view.groups.GroupGantt", "ids of drawn elements"),
-                    Map.entry("ui.view.ledger.LedgerView", "ids of drawn elements"),
-                    Map.entry("ui.view.logs.LogsView", "ids of drawn elements"),
-                    Map.entry("ui.view.timeline.TimelineLifelines", "states of drawn elements"),
                     Map.entry("ui.view.timeline.TimelineViewState", "what a person searches for"),
                     Map.entry("ui.view.wire.FieldRows", "names of fields in Kafka's protocol"),
                     Map.entry("ui.view.wire.FieldText", "names of fields in Kafka's protocol"),
-                    Map.entry("ui.view.wire.WireDrawing", "names of fields in Kafka's protocol"),
-                    Map.entry("ui.view.wire.WireViewState", "ids of drawn elements"));
+                    Map.entry("ui.view.wire.WireDrawing", "names of fields in Kafka's protocol"));
 
     @Test
     void noTextIsReadToFindOutWhatHappened() throws IOException, URISyntaxException {

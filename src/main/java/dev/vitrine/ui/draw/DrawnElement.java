@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Something on the stage, described for the mouse, tooltips, screen readers and tests.
 ///
+/// The id, text, state and tip are only shown or compared as a whole. Code learns what an element
+/// stands for from its subject, action and value.
+///
 /// @param id unique in the drawing and the same in every frame: `broker-2`, `replica-orders-1@3`,
 ///   `kill-2`
 /// @param text the text on it, and the meaning of its signs
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tip the full description
 /// @param subject what a click selects; null for a button
 /// @param action what a click does; only for a button
+/// @param value what it stands for in the source that drew it; null if the source needs nothing
 public record DrawnElement(
         String id,
         Role role,
@@ -21,7 +25,12 @@ public record DrawnElement(
         String tip,
         Box bounds,
         @Nullable Subject subject,
-        @Nullable DrawingAction action) {
+        @Nullable DrawingAction action,
+        @Nullable Value value) {
+    /// What an element stands for, such as an offset or a range of bytes. A source defines the
+    /// types that it needs. Values are immutable, and equal if they mean the same.
+    public interface Value {}
+
     public enum Role {
         BROKER,
         REPLICA,
@@ -37,6 +46,19 @@ public record DrawnElement(
         /// A value in a chart. The keyboard skips it.
         READING,
         NOTE
+    }
+
+    /// An element without a value.
+    public DrawnElement(
+            String id,
+            Role role,
+            String text,
+            String state,
+            String tip,
+            Box bounds,
+            @Nullable Subject subject,
+            @Nullable DrawingAction action) {
+        this(id, role, text, state, tip, bounds, subject, action, null);
     }
 
     /// An element without an action.
@@ -58,6 +80,11 @@ public record DrawnElement(
 
     /// The same thing somewhere else.
     public DrawnElement at(Box box) {
-        return new DrawnElement(id, role, text, state, tip, box, subject, action);
+        return new DrawnElement(id, role, text, state, tip, box, subject, action, value);
+    }
+
+    /// The same element with a value.
+    public DrawnElement with(@Nullable Value other) {
+        return new DrawnElement(id, role, text, state, tip, bounds, subject, action, other);
     }
 }

@@ -4,7 +4,7 @@
 /// Read in this order:
 ///
 /// 1. [Drawing]: a list of [Shape]s to paint, and of [DrawnElement]s that describe them for the
-///    mouse, for screen readers and for tests
+///    mouse, for screen readers and for tests; a [DrawnElement.Value] says what one stands for
 /// 2. [DrawingSource]: draws a [DrawingInput]; the stage and each view implement it
 /// 3. [DrawingBuilder]: collects shapes and texts; [Box], [TextStyle] and [TextMeasure] (by
 ///    [FontMeasure]) measure them, [NumberFormats] writes numbers

@@ -444,15 +444,15 @@ final class CardHeader {
         return buttons;
     }
 
-    /// The state of a button: whether it does an action of the student's turn, and which.
-    private String turn(Verb verb) {
+    /// What a button does in the student's turn; null if it is no part of the turn.
+    private Pulsing.@Nullable Effect turn(Verb verb) {
         for (Action action : options().turn()) {
             Verb own = TurnButtons.verb(action, node.id());
             if (own == verb) {
-                return own == Verb.KILL ? Pulsing.STOPS : Pulsing.STARTS;
+                return own == Verb.KILL ? Pulsing.Effect.STOPS : Pulsing.Effect.STARTS;
             }
         }
-        return "";
+        return null;
     }
 
     private void button(double x, double y, Verb verb, Shape.Glyph glyph, String words) {
@@ -462,15 +462,17 @@ final class CardHeader {
         drawing.add(new Shape.Plate(box, 6, null, edge, 1, Shape.Dash.SOLID));
         drawing.add(new Shape.Icon(glyph, box, Tint.of(node.isUp() ? Ink.MUTED : Ink.TEXT)));
         DrawingAction action = new DrawingAction(verb, node.id());
+        Pulsing.Effect effect = turn(verb);
         drawing.add(
                 new DrawnElement(
                         action.id(),
                         DrawnElement.Role.BUTTON,
                         words,
-                        turn(verb),
+                        effect == null ? "" : effect.name(),
                         words,
                         box,
                         null,
-                        action));
+                        action,
+                        effect));
     }
 }

@@ -190,7 +190,7 @@ sealed interface CardPart {
         @Override
         public void draw(DrawingBuilder drawing, Box area, Tint ground) {
             Box box = new Box(area.x(), area.bottom() - BUTTON, area.width(), BUTTON);
-            boolean stops = control.state().equals(Pulsing.STOPS);
+            boolean stops = control.effect() == Pulsing.Effect.STOPS;
             Tint fill = stops ? Tint.of(Ink.CARD) : Tint.of(Ink.ACCENT);
             Tint edge = Tint.of(stops ? Ink.DANGER : Ink.ACCENT);
             Tint ink = Tint.of(stops ? Ink.DANGER_TEXT : Ink.ON_ACCENT);

@@ -13,14 +13,16 @@ import java.util.List;
 
 /// Draws a halo that pulses around each control of the student's turn.
 ///
-/// A control is a button whose state says what it does: [#STARTS] or [#STOPS]. Its action is
-/// [DrawingAction.Verb#TURN], or what the button does anyway.
+/// A control is a button whose value is an [Effect]. Its action is [DrawingAction.Verb#TURN], or
+/// what the button does anyway.
 final class Pulsing {
-    /// The state of a control that starts, sends or repairs something.
-    static final String STARTS = "STARTS";
-
-    /// The state of a control that stops or breaks something. Its halo is red.
-    static final String STOPS = "STOPS";
+    /// What a control does.
+    enum Effect implements DrawnElement.Value {
+        /// Starts, sends or repairs something.
+        STARTS,
+        /// Stops or breaks something. Its halo is red.
+        STOPS
+    }
 
     private static final long PERIOD_MS = 1_400;
     private static final double INNER = 4;
@@ -34,7 +36,7 @@ final class Pulsing {
         double strength = strength(input);
         for (DrawnElement element : facts) {
             if (isOfTurn(element)) {
-                Ink ink = element.state().equals(STOPS) ? Ink.DANGER : Ink.ACCENT;
+                Ink ink = element.value() == Effect.STOPS ? Ink.DANGER : Ink.ACCENT;
                 ring(drawing, element.bounds(), 0, INNER, ink, 0.2 + 0.15 * strength);
                 ring(drawing, element.bounds(), INNER, OUTER, ink, 0.16 * strength);
             }
@@ -42,8 +44,7 @@ final class Pulsing {
     }
 
     static boolean isOfTurn(DrawnElement element) {
-        return element.action() != null
-                && (element.state().equals(STARTS) || element.state().equals(STOPS));
+        return element.value() instanceof Effect;
     }
 
     /// From 0 to 1 and back; halfway in a still picture.

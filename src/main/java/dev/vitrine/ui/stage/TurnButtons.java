@@ -163,15 +163,17 @@ final class TurnButtons {
                 box.centreX(), box.centreY(), text, TextStyle.STRONG, Tint.of(Ink.ON_ACCENT), fill);
         DrawingAction press = new DrawingAction(Verb.TURN, index);
         boolean breaks = action instanceof Action.Break || action instanceof Action.DeleteTopic;
+        Pulsing.Effect effect = breaks ? Pulsing.Effect.STOPS : Pulsing.Effect.STARTS;
         drawing.add(
                 new DrawnElement(
                         press.id(),
                         DrawnElement.Role.BUTTON,
                         text,
-                        breaks ? Pulsing.STOPS : Pulsing.STARTS,
+                        effect.name(),
                         text,
                         box,
                         null,
-                        press));
+                        press,
+                        effect));
     }
 }

@@ -24,8 +24,8 @@ import java.util.Locale;
 /// @param client the client's name; it has a card if it runs or ran
 /// @param produces whether the client belongs at the left
 /// @param words the text on it: `Close`
-/// @param state [Pulsing#STARTS] or [Pulsing#STOPS]
-record TurnControl(int index, String client, boolean produces, String words, String state) {
+record TurnControl(
+        int index, String client, boolean produces, String words, Pulsing.Effect effect) {
     /// The controls for the actions on clients. Those on brokers are on the brokers' cards.
     static List<TurnControl> of(StageOptions options, Snapshot snapshot) {
         List<TurnControl> controls = new ArrayList<>();
@@ -86,17 +86,18 @@ record TurnControl(int index, String client, boolean produces, String words, Str
                 known == null
                         ? "+ " + texts.say(StageText.START_CLIENT, nameOf(client))
                         : texts.say(StageText.OPEN_AGAIN);
-        return new TurnControl(index, client, produces, words, Pulsing.STARTS);
+        return new TurnControl(index, client, produces, words, Pulsing.Effect.STARTS);
     }
 
     private static TurnControl stop(
             int index, String client, StageText words, PanelTexts texts, Snapshot snapshot) {
         return new TurnControl(
-                index, client, produces(client, snapshot), texts.say(words), Pulsing.STOPS);
+                index, client, produces(client, snapshot), texts.say(words), Pulsing.Effect.STOPS);
     }
 
     private static TurnControl on(int index, String client, String words, Snapshot snapshot) {
-        return new TurnControl(index, client, produces(client, snapshot), words, Pulsing.STARTS);
+        return new TurnControl(
+                index, client, produces(client, snapshot), words, Pulsing.Effect.STARTS);
     }
 
     private static boolean produces(String client, Snapshot snapshot) {
@@ -129,10 +130,11 @@ record TurnControl(int index, String client, boolean produces, String words, Str
                         action.id(),
                         DrawnElement.Role.BUTTON,
                         words,
-                        state,
+                        effect.name(),
                         texts.say(StageText.YOUR_TURN, words + " (" + nameOf(client) + ")"),
                         box,
                         null,
-                        action));
+                        action,
+                        effect));
     }
 }

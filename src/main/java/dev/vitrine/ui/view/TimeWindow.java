@@ -23,6 +23,9 @@ public final class TimeWindow {
     private static final double ZOOM_PER_PIXEL = 1.01;
     private static final long NOW = -1;
 
+    /// The value of the button that returns to now.
+    private record BackToNow() implements DrawnElement.Value {}
+
     private final String buttonId;
     private long spanMs = SPAN_MS;
     private long untilMs = NOW;
@@ -90,7 +93,7 @@ public final class TimeWindow {
 
     /// Returns to now if the button was pressed.
     public boolean pressed(DrawnElement element) {
-        if (element.id().equals(buttonId)) {
+        if (element.value() instanceof BackToNow) {
             untilMs = NOW;
             return true;
         }
@@ -123,15 +126,14 @@ public final class TimeWindow {
                         Shape.Dash.SOLID);
         drawing.add(
                 new DrawnElement(
-                        buttonId,
-                        DrawnElement.Role.BUTTON,
-                        say("back to now"),
-                        "PAST",
-                        say(
-                                "This is the past, up to %s ago. Click to return to now.",
-                                NumberFormats.duration(axis.nowMs() - (long) axis.toMs())),
-                        button,
-                        null,
-                        null));
+                                buttonId,
+                                DrawnElement.Role.BUTTON,
+                                say("back to now"),
+                                "PAST",
+                                say(
+                                        "This is the past, up to %s ago. Click to return to now.",
+                                        NumberFormats.duration(axis.nowMs() - (long) axis.toMs())),
+                                button)
+                        .with(new BackToNow()));
     }
 }

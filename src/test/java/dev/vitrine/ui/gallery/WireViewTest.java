@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Texts;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingSource.Gesture;
 import dev.vitrine.ui.draw.DrawnElement;
@@ -14,6 +15,7 @@ import dev.vitrine.ui.view.wire.WireView;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /// The elements of the Wire view.
@@ -146,6 +148,26 @@ class WireViewTest {
         assertThat(note(Canned.draw(open, cut, 900, 200))).contains("connection was lost first");
         open.show(WireSide.DIFFERENCE);
         assertThat(note(Canned.draw(open, cut, 900, 200))).contains("No earlier Produce");
+    }
+
+    @Test
+    void aResponseThatIsDueIsNotCalledForgottenInAnotherLanguage() {
+        ClusterScript script = new ClusterScript();
+        script.nodes(1);
+        script.connect("app", 1, "");
+        script.ask("app", 1, "Produce", "");
+        byte[] metadata = {0, 3, 0, 0, 0, 0, 0, 1, 0, 1, 'a', 0, 0, 0, 0};
+        WireView view = new WireView((_, _, _) -> new RequestResponse(metadata, 15, null, 0));
+        view.show(WireSide.RESPONSE);
+        Exhibit waiting =
+                new Exhibit(() -> view, "", "", script.snapshot(), script.nowMs(), null, 900, 200);
+        try {
+            Texts.use("de", Map.of("response", "Antwort"), Map.of());
+
+            assertThat(note(Canned.draw(view, waiting, 900, 200))).contains("no response yet");
+        } finally {
+            Texts.use("en", Map.of(), Map.of());
+        }
     }
 
     private static String note(Drawing drawing) {

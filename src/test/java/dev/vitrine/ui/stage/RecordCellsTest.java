@@ -174,14 +174,14 @@ class RecordCellsTest {
     @Test
     void theButtonOfTheStudentsTurnIsMarkedAndNoOther() {
         Drawing drawing = draw("lesson-your-turn");
-        assertThat(Stages.fact(drawing, "kill-3").state()).isEqualTo(Pulsing.STOPS);
+        assertThat(Stages.fact(drawing, "kill-3").value()).isEqualTo(Pulsing.Effect.STOPS);
         assertThat(Stages.fact(drawing, "kill-1").state()).isEmpty();
         Action restart = Action.of(new Fault.Restart(3));
         Drawing after =
                 drawWith(
                         "lesson-lost",
                         new StageOptions(true, EnumSet.allOf(Term.class), List.of(restart)));
-        assertThat(Stages.fact(after, "restart-3").state()).isEqualTo(Pulsing.STARTS);
+        assertThat(Stages.fact(after, "restart-3").value()).isEqualTo(Pulsing.Effect.STARTS);
         assertThat(after.fact("turn-0")).isNull();
     }
 

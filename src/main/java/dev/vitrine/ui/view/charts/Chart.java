@@ -12,6 +12,7 @@ import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.TextCanvas;
+import dev.vitrine.ui.view.WhyLink;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -248,15 +249,13 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
 
     private void pinFacts(TextCanvas canvas, Axis axis, Box plot) {
         for (Pin pin : axis.pins) {
-            canvas.fact(
-                    "pin-" + id + "-" + pin.seq,
-                    DrawnElement.Role.READING,
-                    pin.text,
-                    "PIN",
-                    say(
-                            "%s\n%s ago. Click to see why.",
-                            pin.text, NumberFormats.duration(axis.toMs - pin.atMs)),
-                    new Box(axis.x((double) pin.atMs, plot) - 3, plot.y(), 6, plot.height() + 6));
+            String ago = NumberFormats.duration(axis.toMs - pin.atMs);
+            String tip = say("%s\n%s ago. Click to see why.", pin.text, ago);
+            Box box = new Box(axis.x((double) pin.atMs, plot) - 3, plot.y(), 6, plot.height() + 6);
+            String name = "pin-" + id + "-" + pin.seq;
+            canvas.drawing.add(
+                    new DrawnElement(name, DrawnElement.Role.READING, pin.text, "PIN", tip, box)
+                            .with(new WhyLink(pin.seq)));
         }
     }
 }

@@ -21,6 +21,7 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.view.TextCanvas;
 import dev.vitrine.ui.view.View;
+import dev.vitrine.ui.view.WhyLink;
 import dev.vitrine.ui.view.charts.Chart.Pin;
 import dev.vitrine.ui.view.charts.Chart.Series;
 
@@ -178,11 +179,11 @@ public final class ChartsView implements View {
 
     @Override
     public boolean pressed(DrawnElement element) {
-        if (element.state().equals("PIN")) {
-            onWhy.accept(Long.parseLong(element.id().substring(element.id().lastIndexOf('-') + 1)));
+        if (element.value() instanceof WhyLink(long change)) {
+            onWhy.accept(change);
             return true;
         }
-        return MetricStrip.ask(element, metrics, onWhy);
+        return false;
     }
 
     @Override

@@ -15,14 +15,12 @@ import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.TextCanvas;
+import dev.vitrine.ui.view.WhyLink;
 
 import java.util.List;
 
 /// Draws metrics with Kafka's names and their values. A bad value also has a sign and a frame.
 final class MetricCells {
-    /// The prefix of a cell's id; the metric's name follows.
-    static final String FACT = "metric-";
-
     static final double HEIGHT = 20;
     private static final double PADDING = 7;
     private static final double BETWEEN = 6;
@@ -70,13 +68,15 @@ final class MetricCells {
                 Ink.MUTED);
         canvas.drawing.labelRight(
                 x + width - PADDING, y, value, TextStyle.SMALL_STRONG, ink, TextCanvas.GROUND);
-        canvas.fact(
-                FACT + metric.name(),
-                DrawnElement.Role.BADGE,
-                metric.name() + " " + MetricFormat.of(metric),
-                metric.tone().name(),
-                tip(canvas, metric),
-                box);
+        canvas.drawing.add(
+                new DrawnElement(
+                                "metric-" + metric.name(),
+                                DrawnElement.Role.BADGE,
+                                metric.name() + " " + MetricFormat.of(metric),
+                                metric.tone().name(),
+                                tip(canvas, metric),
+                                box)
+                        .with(metric.change() < 0 ? null : new WhyLink(metric.change())));
     }
 
     private static String tip(TextCanvas canvas, Metric metric) {

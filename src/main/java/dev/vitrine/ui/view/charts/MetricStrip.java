@@ -13,6 +13,7 @@ import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.view.TextCanvas;
+import dev.vitrine.ui.view.WhyLink;
 
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -24,7 +25,9 @@ public final class MetricStrip implements DrawingSource {
 
     private static final double GAP = 4;
     private static final double MORE = 78;
-    private static final String MORE_ID = "metrics-more";
+
+    /// The value of the count at the end of the row.
+    private record ShowAll() implements DrawnElement.Value {}
 
     private final LongConsumer onWhy;
     private final Runnable onMore;
@@ -82,20 +85,22 @@ public final class MetricStrip implements DrawingSource {
                             words,
                             TextStyle.SMALL_STRONG,
                             Ink.TEXT);
-            canvas.fact(
-                    MORE_ID,
-                    DrawnElement.Role.BADGE,
-                    words,
-                    "MORE",
-                    say(
-                            "%s metrics. Scroll to see them, or click to show all metrics with"
-                                    + " charts.",
-                            words),
-                    new Box(
-                            input.width() - MORE,
-                            0,
-                            Math.max(1, end - input.width() + MORE + 8),
-                            input.height()));
+            canvas.drawing.add(
+                    new DrawnElement(
+                                    "metrics-more",
+                                    DrawnElement.Role.BADGE,
+                                    words,
+                                    "MORE",
+                                    say(
+                                            "%s metrics. Scroll to see them, or click to show all"
+                                                    + " metrics with charts.",
+                                            words),
+                                    new Box(
+                                            input.width() - MORE,
+                                            0,
+                                            Math.max(1, end - input.width() + MORE + 8),
+                                            input.height()))
+                            .with(new ShowAll()));
         }
         return canvas.drawing.drawing(input.width(), input.height());
     }
@@ -113,23 +118,11 @@ public final class MetricStrip implements DrawingSource {
 
     @Override
     public boolean pressed(DrawnElement element) {
-        if (element.id().equals(MORE_ID)) {
-            onMore.run();
-            return true;
-        }
-        return MetricStrip.ask(element, shown, onWhy);
-    }
-
-    /// Explains the last change of a metric that was clicked.
-    ///
-    /// @return whether the element is a metric
-    static boolean ask(DrawnElement element, List<Metric> metrics, LongConsumer onWhy) {
-        if (!element.id().startsWith(MetricCells.FACT)) {
-            return false;
-        }
-        for (Metric metric : metrics) {
-            if (element.id().equals(MetricCells.FACT + metric.name()) && metric.change() >= 0) {
-                onWhy.accept(metric.change());
+        switch (element.value()) {
+            case ShowAll _ -> onMore.run();
+            case WhyLink(long change) -> onWhy.accept(change);
+            case null, default -> {
+                return false;
             }
         }
         return true;

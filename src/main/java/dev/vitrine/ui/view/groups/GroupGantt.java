@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToIntFunction;
 
 /// Draws which member owned which partition over time: a row for each member with a lane for each
@@ -286,35 +285,35 @@ final class GroupGantt {
     /// Marks for joining and leaving.
     private void joinsAndLeaves(GroupRows.Row row, double y) {
         for (MemberPast member : row.members()) {
-            mark(member, member.joinedMs(), say("joined"), Ink.GOOD, y);
+            mark(member, true, y);
             if (!member.isHere()) {
-                mark(member, member.leftMs(), say("left"), Ink.DANGER, y);
+                mark(member, false, y);
             }
         }
     }
 
-    private void mark(MemberPast member, long atMs, String what, Ink ink, double y) {
+    private void mark(MemberPast member, boolean joins, double y) {
+        long atMs = joins ? member.joinedMs() : member.leftMs();
         if (atMs == GroupHistory.NEVER || atMs < axis.fromMs() || atMs > axis.toMs()) {
             return;
         }
+        Ink ink = joins ? Ink.GOOD : Ink.DANGER;
         double x = Math.round(axis.clampedX(atMs));
         drawing.add(new Shape.Line(x, y - 2, x, y + rowHeight + 2, 2, Tint.of(ink)));
-        if (what.equals("joined")) {
+        if (joins) {
             drawing.add(new Shape.Dot(x, y - 2, 3, Tint.of(ink), GROUND, 4));
         } else {
             drawing.add(
                     new Shape.Icon(Shape.Glyph.CROSS, new Box(x - 4, y - 6, 8, 8), Tint.of(ink)));
         }
-        String why =
-                what.equals(say("left")) && !member.why().isEmpty()
-                        ? ": " + sentence(member.why())
-                        : "";
+        String what = joins ? say("joined") : say("left");
+        String why = !joins && !member.why().isEmpty() ? ": " + sentence(member.why()) : "";
         drawing.add(
                 new DrawnElement(
-                        "groups-" + what + "-" + member.memberId(),
+                        (joins ? "groups-joined-" : "groups-left-") + member.memberId(),
                         DrawnElement.Role.NOTE,
                         what,
-                        what.toUpperCase(Locale.ROOT),
+                        joins ? "JOINED" : "LEFT",
                         member.name() + " " + what + " " + ago(atMs) + why,
                         new Box(x - 4, y - 4, 8, rowHeight + 8),
                         new Subject.OfMember(group.name(), member.memberId())));

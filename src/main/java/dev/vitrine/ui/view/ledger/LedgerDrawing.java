@@ -23,6 +23,8 @@ import dev.vitrine.workload.Ledger.ProducerBook;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordStatus;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -44,10 +46,10 @@ final class LedgerDrawing {
 
     private final DrawingBuilder drawing;
     private final DrawingInput input;
-    private final String marked;
+    private final @Nullable CountedRecords marked;
 
-    /// @param marked the id of the chip whose records are highlighted; empty for none
-    LedgerDrawing(DrawingBuilder drawing, DrawingInput input, String marked) {
+    /// @param marked the records that are highlighted; null for none
+    LedgerDrawing(DrawingBuilder drawing, DrawingInput input, @Nullable CountedRecords marked) {
         this.drawing = drawing;
         this.input = input;
         this.marked = marked;
@@ -149,35 +151,29 @@ final class LedgerDrawing {
     }
 
     private double fates(ProducerBook book, double top, double right) {
-        List<Chip> chips = new ArrayList<>();
+        Flow flow = new Flow(top, right);
         book.standings()
                 .forEach((status, count) -> {
                     RecordFateStyle look = RecordFateStyle.of(status, GROUND);
                     String words = NumberFormats.grouped(count) + " " + look.text();
                     String tip = words + ": " + look.meaning() + errors(status, book);
-                    chips.add(
-                            new Chip(
-                                    "fate/" + book.producer() + "/" + status,
-                                    look,
-                                    words,
-                                    status.name(),
-                                    tip,
-                                    status == RecordStatus.LOST));
+                    CountedRecords records = new CountedRecords.WithStatus(book.producer(), status);
+                    boolean lost = records.areLost();
+                    button(flow, new Chip(look, words, status.name(), tip, lost, lost), records);
                 });
         if (book.totals().duplicates() > 0) {
             String words =
                     say("%s duplicates ×2", NumberFormats.grouped(book.totals().duplicates()));
-            chips.add(
+            Chip chip =
                     new Chip(
-                            "fate/" + book.producer() + "/" + LedgerView.TWICE,
                             new RecordFateStyle(Shape.Look.HATCHED, Tint.of(Ink.HUE_5), "", ""),
                             words,
-                            LedgerView.TWICE,
+                            "TWICE",
                             say("%s: extra copies of the same record in the log", words),
-                            true));
+                            true,
+                            false);
+            button(flow, chip, new CountedRecords.Duplicated(book.producer()));
         }
-        Flow flow = new Flow(top, right);
-        chips.forEach(chip -> button(flow, chip));
         if (book.forgotten() > 0) {
             String words =
                     say(
@@ -228,29 +224,28 @@ final class LedgerDrawing {
     }
 
     private record Chip(
-            String id,
             RecordFateStyle look,
             String text,
             String state,
             String tip,
-            boolean strong) {}
+            boolean strong,
+            boolean lost) {}
 
     /// A chip that highlights its records when it is clicked.
-    private void button(Flow flow, Chip chip) {
-        Box box = chip(flow, chip, chip.id.equals(marked));
-        boolean isMarked = chip.id.equals(marked);
+    private void button(Flow flow, Chip chip, CountedRecords records) {
+        boolean isMarked = records.equals(marked);
+        Box box = chip(flow, chip, isMarked);
+        String tip =
+                say(
+                        isMarked
+                                ? "%s\nHighlighted. Click again to remove the highlight."
+                                : "%s\nClick to highlight these records.",
+                        chip.tip);
+        String id = "fate/" + records.producer() + "/" + chip.state;
+        String state = isMarked ? "MARKED" : chip.state;
         drawing.add(
-                new DrawnElement(
-                        chip.id,
-                        DrawnElement.Role.BUTTON,
-                        chip.text,
-                        isMarked ? "MARKED" : chip.state,
-                        say(
-                                isMarked
-                                        ? "%s\nHighlighted. Click again to remove the highlight."
-                                        : "%s\nClick to highlight these records.",
-                                chip.tip),
-                        box));
+                new DrawnElement(id, DrawnElement.Role.BUTTON, chip.text, state, tip, box)
+                        .with(records));
     }
 
     private Box chip(Flow flow, Chip chip, boolean isMarked) {
@@ -265,13 +260,12 @@ final class LedgerDrawing {
         Box cell = new Box(x, flow.y + (LINE - CHIP_CELL) / 2, CHIP_CELL, CHIP_CELL);
         drawing.add(
                 new Shape.Cells(cell, CHIP_CELL, 1, chip.look.look(), chip.look.tint(), GROUND));
-        boolean isLost = chip.state.equals(RecordStatus.LOST.name());
         drawing.label(
                 cell.right() + 6,
                 flow.y + LINE / 2,
                 drawing.fit(chip.text, width - CHIP_CELL - 6 + 1, style),
                 style,
-                isLost ? Ink.DANGER_TEXT : Ink.TEXT,
+                chip.lost ? Ink.DANGER_TEXT : Ink.TEXT,
                 GROUND);
         return box;
     }
@@ -424,7 +418,7 @@ final class LedgerDrawing {
     private void read(Flow flow, String consumer, Read read) {
         String words = NumberFormats.grouped(read.count) + " " + read.look.text();
         String tip = words + ": " + read.look.meaning();
-        Chip chip = new Chip("", read.look, words, read.state, tip, false);
+        Chip chip = new Chip(read.look, words, read.state, tip, false, false);
         Box box = chip(flow, chip, false);
         drawing.add(
                 new DrawnElement(

@@ -22,7 +22,6 @@ import dev.vitrine.workload.Ledger.Book;
 import dev.vitrine.workload.Ledger.ConsumerBook;
 import dev.vitrine.workload.Ledger.ProducerBook;
 import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordStatus;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -38,7 +37,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Shows what happened to every record that the built-in producers sent and the built-in consumers
@@ -48,16 +46,13 @@ public final class LedgerView implements View {
     static final double MARGIN = 16;
     private static final double BLOCK_GAP = 14;
 
-    /// The last part of a chip's id, for records that are in a log twice.
-    static final String TWICE = "TWICE";
-
     static final Tint GROUND = Tint.of(Ink.STAGE);
 
     private final LedgerPort port;
     private final Consumer<RecordHighlight> onMark;
     private final List<Node> tools;
     private RecordHighlight highlight = RecordHighlight.NONE;
-    private String marked = "";
+    private @Nullable CountedRecords marked;
     private @Nullable Seen seen;
     private Drawing drawing = Drawing.EMPTY;
 
@@ -107,27 +102,19 @@ public final class LedgerView implements View {
 
     @Override
     public boolean pressed(DrawnElement element) {
-        String[] parts = element.id().split("/", -1);
-        if (parts.length != 3 || !parts[0].equals("fate")) {
+        if (!(element.value() instanceof CountedRecords records)) {
             return false;
         }
-        if (element.id().equals(marked) && !highlight.isEmpty()) {
+        if (records.equals(marked) && !highlight.isEmpty()) {
             onMark.accept(RecordHighlight.NONE);
             return true;
         }
-        boolean twice = parts[2].equals(TWICE);
-        Predicate<RecordFate> isMeant =
-                fate ->
-                        fate.id().producer().equals(parts[1])
-                                && (twice
-                                        ? fate.copies() > 1
-                                        : fate.standing().name().equals(parts[2]));
-        marked = element.id();
+        marked = records;
         onMark.accept(
                 marks(
-                        say("%s from %s", element.text(), parts[1]),
-                        parts[2].equals(RecordStatus.LOST.name()),
-                        port.fates(isMeant)));
+                        say("%s from %s", element.text(), records.producer()),
+                        records.areLost(),
+                        port.fates(records::includes)));
         return true;
     }
 
@@ -212,7 +199,8 @@ public final class LedgerView implements View {
                     say("Vitrine's own clients have not sent or read any records yet."));
             return builder.drawing(input.width(), input.height());
         }
-        LedgerDrawing blocks = new LedgerDrawing(builder, input, highlight.isEmpty() ? "" : marked);
+        LedgerDrawing blocks =
+                new LedgerDrawing(builder, input, highlight.isEmpty() ? null : marked);
         double y = MARGIN / 2;
         for (ProducerBook producer : book.producers()) {
             y = blocks.producer(producer, y) + BLOCK_GAP;

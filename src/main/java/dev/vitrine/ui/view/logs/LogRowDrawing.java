@@ -228,6 +228,7 @@ final class LogRowDrawing {
             String text = record == null ? "" : record.key();
             fact(
                     "cell-" + row.node() + "-" + offset,
+                    offset,
                     text,
                     twice ? "DUPLICATE" : state(row, offset).name(),
                     tip(row, log, offset, record),
@@ -322,6 +323,7 @@ final class LogRowDrawing {
             }
             fact(
                     "ghost-" + row.node() + "-" + ghost.atMs() + "-" + offset,
+                    offset,
                     record == null ? "" : record.key(),
                     lost ? "LOST" : "GHOST",
                     tip.toString(),
@@ -329,8 +331,10 @@ final class LogRowDrawing {
         }
     }
 
-    private void fact(String id, String text, String state, String tip, Box bounds) {
-        drawing.add(new DrawnElement(id, DrawnElement.Role.RECORD, text, state, tip, bounds));
+    private void fact(String id, long offset, String text, String state, String tip, Box bounds) {
+        drawing.add(
+                new DrawnElement(id, DrawnElement.Role.RECORD, text, state, tip, bounds)
+                        .with(new RecordOffset(offset)));
     }
 
     /// Writes a word at the right of the last cell.

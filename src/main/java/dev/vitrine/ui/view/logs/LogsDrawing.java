@@ -167,12 +167,13 @@ record LogsDrawing(
             if (!brief()) {
                 drawing.add(
                         new DrawnElement(
-                                "offset-" + offset,
-                                DrawnElement.Role.RECORD,
-                                digits,
-                                isChosen ? "CHOSEN" : "PLAIN",
-                                say("Offset %s", NumberFormats.grouped(offset)),
-                                new Box(window.x(offset), top, window.cellWidth(), OFFSETS)));
+                                        "offset-" + offset,
+                                        DrawnElement.Role.RECORD,
+                                        digits,
+                                        isChosen ? "CHOSEN" : "PLAIN",
+                                        say("Offset %s", NumberFormats.grouped(offset)),
+                                        new Box(window.x(offset), top, window.cellWidth(), OFFSETS))
+                                .with(new RecordOffset(offset)));
             }
         }
     }

@@ -200,12 +200,9 @@ public final class LogsView implements View {
 
     @Override
     public boolean pressed(DrawnElement element) {
-        int dash = element.id().lastIndexOf('-');
-        String kind = dash < 0 ? "" : element.id().substring(0, element.id().indexOf('-'));
-        if (!List.of("cell", "ghost", "offset", "record").contains(kind)) {
+        if (!(element.value() instanceof RecordOffset(long offset))) {
             return false;
         }
-        long offset = Long.parseLong(element.id().substring(dash + 1));
         chosen = chosen != null && chosen == offset ? null : Long.valueOf(offset);
         view.reveal(offset);
         looks++;

@@ -170,16 +170,17 @@ record RecordTable(
         cell(columns.fateX(), centre, columns.fate, fate, ink(state), on);
         drawing.add(
                 new DrawnElement(
-                        "record-" + record.offset(),
-                        DrawnElement.Role.NOTE,
-                        record.key() + " " + record.value(),
-                        state.name(),
-                        say(
-                                "Offset %s, %s\n%s",
-                                NumberFormats.grouped(record.offset()), fate, fates.text(record)),
-                        place,
-                        null,
-                        null));
+                                "record-" + record.offset(),
+                                DrawnElement.Role.NOTE,
+                                record.key() + " " + record.value(),
+                                state.name(),
+                                say(
+                                        "Offset %s, %s\n%s",
+                                        NumberFormats.grouped(record.offset()),
+                                        fate,
+                                        fates.text(record)),
+                                place)
+                        .with(new RecordOffset(record.offset())));
     }
 
     private void cell(double x, double y, double width, String text, Ink ink, Tint on) {

@@ -35,10 +35,13 @@ final class TimelineLifelines {
     /// The distance of a label from its lifeline.
     static final double LABEL_RISE = 11;
 
-    private static final String HERE = "HERE";
-    private static final String GONE = "GONE";
-    private static final String UNKNOWN = "UNKNOWN";
     private static final Tint GROUND = Tint.of(Ink.STAGE);
+
+    /// The state of a lifeline at its end.
+    ///
+    /// @param name the state of its element
+    /// @param text the same for people
+    private record State(String name, String text) {}
 
     private final DrawingBuilder drawing;
     private final TimeAxis axis;
@@ -82,7 +85,7 @@ final class TimelineLifelines {
                             Shape.Dash.SOLID));
         }
         drawing.label(MARGIN, y, name, style, Ink.TEXT, GROUND);
-        String state =
+        State state =
                 switch (row.kind()) {
                     case NODE -> node(row, y);
                     case CLIENT -> client(row, y);
@@ -97,24 +100,23 @@ final class TimelineLifelines {
                             case GROUP -> DrawnElement.Role.GROUP;
                         },
                         row.name(),
-                        state,
+                        state.name(),
                         row.kind() == Kind.GROUP
                                 ? say("Group %s", row.name())
-                                : row.name() + ": " + text(state),
+                                : row.name() + ": " + state.text(),
                         new Box(0, y - 12, NAMES - 4, 24),
                         row.subject()));
     }
 
-    private static String text(String state) {
-        return switch (state) {
-            case HERE -> say("connected");
-            case GONE -> say("disconnected");
-            case UNKNOWN -> say("unknown");
-            default -> NodeStateText.of(NodeState.valueOf(state));
-        };
+    private static State here() {
+        return new State("HERE", say("connected"));
     }
 
-    private String plain(Row row, double y, double fromMs, double toMs) {
+    private static State disconnected() {
+        return new State("GONE", say("disconnected"));
+    }
+
+    private State plain(Row row, double y, double fromMs, double toMs) {
         double left = axis.x(Math.max(axis.fromMs(), fromMs));
         double right = axis.x(Math.min(axis.toMs(), toMs));
         Ink ink = row.kind() == Kind.GROUP ? Ink.ACCENT : Ink.MUTED;
@@ -128,21 +130,21 @@ final class TimelineLifelines {
                             0,
                             Shape.Dash.SOLID));
         }
-        return HERE;
+        return here();
     }
 
-    private String client(Row row, double y) {
+    private State client(Row row, double y) {
         ClientView client = snapshot.client(((Subject.OfClient) row.subject()).client());
         if (client == null) {
-            return GONE;
+            return disconnected();
         }
         double end = client.isHere() ? input.nowMs() : client.goneAtMs();
         plain(row, y, firstToldMs(row.subject()), end);
         if (!client.isHere()) {
             gone(y, end, axis.toMs(), say("disconnected"), Ink.MUTED);
-            return GONE;
+            return disconnected();
         }
-        return HERE;
+        return here();
     }
 
     /// The time of the first event about a subject. If old events are no longer kept, the lifeline
@@ -160,7 +162,7 @@ final class TimelineLifelines {
         return axis.fromMs();
     }
 
-    private String node(Row row, double y) {
+    private State node(Row row, double y) {
         int id = ((Subject.OfNode) row.subject()).node();
         List<LifeChange> changes =
                 snapshot.timeline().lives().stream().filter(each -> each.node() == id).toList();
@@ -169,7 +171,11 @@ final class TimelineLifelines {
             double toMs = i + 1 < changes.size() ? changes.get(i + 1).atMs() : input.nowMs();
             stretch(change, y, Math.min(toMs, axis.toMs()), i > 0);
         }
-        return changes.isEmpty() ? UNKNOWN : changes.getLast().state().name();
+        if (changes.isEmpty()) {
+            return new State("UNKNOWN", say("unknown"));
+        }
+        NodeState last = changes.getLast().state();
+        return new State(last.name(), NodeStateText.of(last));
     }
 
     private void stretch(LifeChange change, double y, double toMs, boolean isChange) {

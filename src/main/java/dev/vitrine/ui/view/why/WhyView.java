@@ -23,14 +23,13 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.TextCanvas;
 import dev.vitrine.ui.view.View;
+import dev.vitrine.ui.view.WhyLink;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /// Says why the selection waits, from the present state ([Waits]). If it does not wait, explains
 /// its last change: the chain of causes back to the first one, and below it other known causes. The
@@ -63,9 +62,6 @@ public final class WhyView implements View {
 
     private @Nullable Snapshot waitsOf;
     private @Nullable Locale waitsIn;
-
-    /// The last links of chains that have earlier causes, by their ids.
-    private final Map<String, ClusterChange> longer = new HashMap<>();
 
     @Override
     public String id() {
@@ -156,7 +152,6 @@ public final class WhyView implements View {
         TextCanvas canvas = new TextCanvas(input, measure);
         follow(input.snapshot().diagnostics(), input.selection());
         followWaits(input.snapshot());
-        longer.clear();
         double y = TOP;
         for (int i = 0; i < waits.size(); i++) {
             waitLine(canvas, i, y);
@@ -180,9 +175,6 @@ public final class WhyView implements View {
                 link(canvas, now, each, i, rows.size(), y);
                 rows.add(y);
                 y += ROW;
-            }
-            if (each.end == CauseChain.End.LONGER) {
-                longer.put("why-" + (rows.size() - 1), each.links.getLast());
             }
             end(canvas, each, y - 2);
             y += ROW - 6;
@@ -268,11 +260,10 @@ public final class WhyView implements View {
     /// A click on the last link of a chain with earlier causes explains this link.
     @Override
     public boolean pressed(DrawnElement element) {
-        ClusterChange next = longer.get(element.id());
-        if (next == null) {
+        if (!(element.value() instanceof WhyLink(long change))) {
             return false;
         }
-        ask(next.seq());
+        ask(change);
         return true;
     }
 
@@ -360,7 +351,9 @@ public final class WhyView implements View {
     private static void link(
             TextCanvas canvas, CauseChain why, Chain of, int index, int row, double y) {
         ClusterChange link = of.links.get(index);
-        boolean root = index == of.links.size() - 1 && of.end == CauseChain.End.ROOT;
+        boolean isLast = index == of.links.size() - 1;
+        boolean root = isLast && of.end == CauseChain.End.ROOT;
+        boolean hasEarlier = isLast && of.end == CauseChain.End.LONGER;
         double x = TextCanvas.MARGIN;
         Subject subject = TextCanvas.selectable(link.about());
         Box box = new Box(x - 4, y - ROW / 2 + 2, canvas.input.width() - 2 * x + 8, ROW - 4);
@@ -380,14 +373,16 @@ public final class WhyView implements View {
                 style,
                 Texts.sentence(link.why()),
                 link.setting());
-        canvas.fact(
-                "why-" + row,
-                DrawnElement.Role.NOTE,
-                words,
-                root ? "ROOT" : row == 0 ? "CHANGE" : "CAUSE",
-                sentence(link) + (time.isEmpty() ? "" : "\n" + time),
-                box,
-                subject);
+        canvas.drawing.add(
+                new DrawnElement(
+                                "why-" + row,
+                                DrawnElement.Role.NOTE,
+                                words,
+                                root ? "ROOT" : row == 0 ? "CHANGE" : "CAUSE",
+                                sentence(link) + (time.isEmpty() ? "" : "\n" + time),
+                                box,
+                                subject)
+                        .with(hasEarlier ? new WhyLink(link.seq()) : null));
     }
 
     private static void words(

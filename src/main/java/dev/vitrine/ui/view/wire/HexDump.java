@@ -126,11 +126,12 @@ final class HexDump {
         String name = row + "-" + field.from() + "-" + field.to();
         drawing.add(
                 new DrawnElement(
-                        WireViewState.BYTES + name,
-                        DrawnElement.Role.NOTE,
-                        hex.toString(),
-                        isMarked ? "MARKED" : field.kind().name(),
-                        words.tip(field),
-                        hexBox));
+                                "bytes-" + name,
+                                DrawnElement.Role.NOTE,
+                                hex.toString(),
+                                isMarked ? "MARKED" : field.kind().name(),
+                                words.tip(field),
+                                hexBox)
+                        .with(new WireViewState.Range(field.from(), field.to())));
     }
 }

@@ -219,7 +219,7 @@ public final class WireDrawing {
 
     private String missing(String which) {
         Message message = decoded.message();
-        if (decoded.request() != null && which.equals("response")) {
+        if (decoded.request() != null && viewState.side() == WireSide.RESPONSE) {
             return switch (message.outcome()) {
                 case WAITING -> say("There is no response yet.");
                 case UNANSWERED ->
@@ -316,12 +316,15 @@ public final class WireDrawing {
         }
         String type = drawing.fit(field.type(), TYPE_WIDTH - 8, TextStyle.SMALL);
         drawing.labelRight(right - 4, centre, type, TextStyle.SMALL, muted, on);
-        fact(
-                WireViewState.FIELD + index + "-" + field.from() + "-" + field.to(),
-                field.name() + " " + value,
-                isMarked ? "MARKED" : field.kind().name(),
-                words.tip(field),
-                box);
+        drawing.add(
+                new DrawnElement(
+                                "field-" + index + "-" + field.from() + "-" + field.to(),
+                                DrawnElement.Role.NOTE,
+                                field.name() + " " + value,
+                                isMarked ? "MARKED" : field.kind().name(),
+                                words.tip(field),
+                                box)
+                        .with(new WireViewState.Range(field.from(), field.to())));
     }
 
     // ---- difference ----------------------------------------------------------------------------

@@ -106,7 +106,7 @@ public final class WireView implements View {
 
     /// Marks the bytes from `from` up to, and without, `to`, and their fields.
     public void mark(int from, int to) {
-        viewState.press(WireViewState.BYTES + "0-" + from + "-" + to);
+        viewState.choose(new WireViewState.Range(from, to));
         onChange.run();
     }
 
@@ -260,12 +260,19 @@ public final class WireView implements View {
 
     @Override
     public boolean hovered(@Nullable DrawnElement element) {
-        return viewState.point(element == null ? null : element.id());
+        return viewState.point(
+                element != null && element.value() instanceof WireViewState.Range range
+                        ? range
+                        : null);
     }
 
     @Override
     public boolean pressed(DrawnElement element) {
-        return viewState.press(element.id());
+        if (!(element.value() instanceof WireViewState.Range range)) {
+            return false;
+        }
+        viewState.choose(range);
+        return true;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.view.wire;
 
+import dev.vitrine.ui.draw.DrawnElement;
+
 import org.jspecify.annotations.Nullable;
 
 /// The shown part, the scroll position and the marked bytes.
@@ -7,13 +9,8 @@ final class WireViewState {
     /// Pixels of the wheel per row.
     private static final double ROW_PIXELS = 13;
 
-    /// The prefixes of the ids of fields and bytes; their range follows.
-    static final String FIELD = "field-";
-
-    static final String BYTES = "bytes-";
-
-    /// Bytes from `from` up to, and without, `to`.
-    record Range(int from, int to) {
+    /// Bytes from `from` up to, and without, `to`. The value of a field and of its bytes.
+    record Range(int from, int to) implements DrawnElement.Value {
         boolean covers(int otherFrom, int otherTo) {
             return from <= otherFrom && otherTo <= to && otherFrom < otherTo;
         }
@@ -51,29 +48,16 @@ final class WireViewState {
         return pointed == null ? chosen : pointed;
     }
 
-    boolean point(@Nullable String factId) {
+    boolean point(@Nullable Range range) {
         Range before = pointed;
-        pointed = factId == null ? null : rangeOf(factId);
+        pointed = range;
         return before == null ? pointed != null : !before.equals(pointed);
     }
 
-    boolean press(String factId) {
-        Range range = rangeOf(factId);
-        if (range == null) {
-            return false;
-        }
+    /// Chooses bytes, or none if these are chosen already.
+    void choose(Range range) {
         chosen = range.equals(chosen) ? null : range;
         reveals = chosen != null;
-        return true;
-    }
-
-    /// `field-12-4-8` and `bytes-2-4-8` are about bytes 4 to 7.
-    private static @Nullable Range rangeOf(String factId) {
-        if (!factId.startsWith(FIELD) && !factId.startsWith(BYTES)) {
-            return null;
-        }
-        String[] words = factId.split("-");
-        return new Range(Integer.parseInt(words[2]), Integer.parseInt(words[3]));
     }
 
     boolean scroll(double x, double dy) {

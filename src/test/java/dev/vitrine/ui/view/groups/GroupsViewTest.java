@@ -3,6 +3,7 @@ package dev.vitrine.ui.view.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /// What the view on groups shows, without a window.
@@ -189,6 +191,28 @@ class GroupsViewTest {
         DrawnElement back = fact(past, "groups-now");
         assertThat(view.pressed(back)).isTrue();
         assertThat(draw("eager").fact("groups-now")).isNull();
+    }
+
+    @Test
+    void joiningAndLeavingHaveTheSameSignsInEveryLanguage() {
+        Drawing english = draw("paused-member");
+        Drawing german;
+        try {
+            Texts.use("de", Map.of("joined", "beigetreten", "left", "gegangen"), Map.of());
+            german = draw("paused-member");
+        } finally {
+            Texts.use("en", Map.of(), Map.of());
+        }
+
+        assertThat(dotsAndIcons(german)).isNotEmpty().isEqualTo(dotsAndIcons(english));
+        assertThat(fact(german, "groups-joined-billing-1-id").text()).isEqualTo("beigetreten");
+        assertThat(fact(german, "groups-left-billing-2-id").state()).isEqualTo("LEFT");
+    }
+
+    private static List<Shape> dotsAndIcons(Drawing drawing) {
+        return drawing.shapes().stream()
+                .filter(shape -> shape instanceof Shape.Dot || shape instanceof Shape.Icon)
+                .toList();
     }
 
     @Test

@@ -1,0 +1,80 @@
+package dev.vitrine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.ui.draw.DrawnElement;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.MethodRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Code learns what a [DrawnElement] stands for from its subject, action and value. Its strings
+/// contain names that users choose and words that are translated, so they cannot be parsed.
+///
+/// So only the classes named here get a string of an element at all. They show it or compare it as
+/// a whole.
+final class ElementsAreNotReadBackTest {
+    private static final String ELEMENT = DrawnElement.class.getName().replace('.', '/');
+    private static final Set<String> STRINGS = Set.of("id", "text", "state", "tip");
+
+    /// By class and string: what it is used for.
+    private static final Map<String, String> ALLOWED =
+            Map.of(
+                    "Drawing id",
+                    "finds an element",
+                    "DrawingView id",
+                    "keeps the focus from one frame to the next",
+                    "DrawingView tip",
+                    "shows it",
+                    "LedgerView text",
+                    "shows it as the name of a highlight",
+                    "PictureView id",
+                    "finds the elements that a term of the glossary names",
+                    "Rings id",
+                    "is a part of the id of the ring around the element",
+                    "Rings tip",
+                    "is a part of the tip of the ring",
+                    "ZoomTransition id",
+                    "finds the same element at the other zoom level");
+
+    @Test
+    void noStringOfAnElementIsReadToFindOutWhatItStandsFor()
+            throws IOException, URISyntaxException {
+        Set<String> found = new TreeSet<>();
+        for (Path file : classFiles()) {
+            ClassModel type = ClassFile.of().parse(file);
+            String name = type.thisClass().asSymbol().displayName().replaceFirst("\\$.*", "");
+            // The constant pool has calls, method references and record patterns alike.
+            for (PoolEntry entry : type.constantPool()) {
+                if (entry instanceof MethodRefEntry method
+                        && method.owner().asInternalName().equals(ELEMENT)
+                        && STRINGS.contains(method.name().stringValue())) {
+                    found.add(name + " " + method.name().stringValue());
+                }
+            }
+        }
+
+        assertThat(found)
+                .as("give the element a DrawnElement.Value, and read that")
+                .containsExactlyInAnyOrderElementsOf(ALLOWED.keySet());
+    }
+
+    private static List<Path> classFiles() throws IOException, URISyntaxException {
+        Path root = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> file.toString().endsWith(".class")).toList();
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.vitrine.ui.view.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.workload.Ledger.Book;
+import dev.vitrine.workload.Ledger.Produced;
+import dev.vitrine.workload.Ledger.ProducerBook;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.RecordFate.State;
+import dev.vitrine.workload.RecordFate.Trace;
+import dev.vitrine.workload.RecordId;
+import dev.vitrine.workload.RecordStatus;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/// What a click on a count of the ledger highlights.
+class LedgerViewTest {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    private RecordHighlight highlight = RecordHighlight.NONE;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shop", "eu/shop"})
+    void aCountHighlightsTheRecordsOfItsProducerUntilTheNextClick(String producer) {
+        LedgerView view = view(producer);
+        String id = "fate/" + producer + "/LOST";
+
+        assertThat(view.pressed(element(view, id))).isTrue();
+        assertThat(highlight.of(ORDERS)).containsExactly(new Range(12, 13));
+        assertThat(highlight.lost()).isTrue();
+        assertThat(highlight.what()).endsWith(" from " + producer);
+        assertThat(element(view, id).state()).isEqualTo("MARKED");
+        assertThat(element(view, "fate/eu/LOST").state()).isEqualTo("LOST");
+
+        assertThat(view.pressed(element(view, id))).isTrue();
+        assertThat(highlight).isEqualTo(RecordHighlight.NONE);
+    }
+
+    @Test
+    void theCountOfDuplicatesHighlightsRecordsWithSeveralCopies() {
+        LedgerView view = view("eu/shop");
+
+        assertThat(view.pressed(element(view, "fate/eu/shop/TWICE"))).isTrue();
+        assertThat(highlight.of(ORDERS)).containsExactly(new Range(11, 12));
+        assertThat(highlight.lost()).isFalse();
+    }
+
+    @Test
+    void aProducersNameHighlightsNothing() {
+        LedgerView view = view("eu/shop");
+
+        assertThat(view.pressed(element(view, "ledger-eu/shop"))).isFalse();
+    }
+
+    private DrawnElement element(LedgerView view, String id) {
+        DrawingInput input =
+                new DrawingInput(
+                        Snapshot.EMPTY,
+                        0,
+                        1_200,
+                        260,
+                        0,
+                        null,
+                        highlight,
+                        List.of(),
+                        Theme.DARK.palette(),
+                        DrawingInput.NO_PULSE);
+        return Objects.requireNonNull(
+                view.draw(input, (text, _) -> text.length() * 7.0).fact(id), id);
+    }
+
+    /// The ledger of a producer and of another one, `eu`.
+    private LedgerView view(String producer) {
+        Book book = new Book(List.of(producer("eu", 0), producer(producer, 10)), List.of());
+        return Fx.on(() -> new LedgerView(new FixedLedger(book), marked -> highlight = marked));
+    }
+
+    /// A producer with three records: one is stored once, one twice, and one is lost.
+    private static ProducerBook producer(String name, long firstOffset) {
+        return new ProducerBook(
+                name,
+                new Produced(3, 3, 0, 0, 1, 1),
+                0,
+                Map.of(RecordStatus.COMMITTED, 2L, RecordStatus.LOST, 1L),
+                0,
+                Map.of(),
+                List.of(
+                        fate(name, firstOffset, State.ACKNOWLEDGED, 1),
+                        fate(name, firstOffset + 1, State.ACKNOWLEDGED, 2),
+                        fate(name, firstOffset + 2, State.LOST, 0)));
+    }
+
+    private static RecordFate fate(String producer, long offset, State state, int copies) {
+        RecordId id = new RecordId(producer, offset + 1);
+        return new RecordFate(
+                id, "orders", null, 0, offset, state, "", copies, 0, copies > 0, Trace.NONE);
+    }
+
+    private record FixedLedger(Book book) implements LedgerPort {
+        @Override
+        public List<RecordFate> fates(Predicate<RecordFate> condition) {
+            return book.producers().stream()
+                    .flatMap(producer -> producer.newest().stream())
+                    .filter(condition)
+                    .toList();
+        }
+
+        @Override
+        public void audit() {}
+    }
+}
