@@ -44,7 +44,7 @@ final class BrokerFaultsJourneyTest {
         select(1);
         open.robot.type(KeyCode.F);
         awaitState(1, NodeState.PAUSED);
-        open.awaitFact("state-1", element -> element.state().equals("PAUSED"));
+        open.awaitElement("state-1", element -> element.state().equals("PAUSED"));
         assertThat(Fx.on(() -> button("#inspector-stop").isDisabled())).isTrue();
         open.robot.type(KeyCode.F);
         awaitState(1, NodeState.RUNNING);
@@ -62,7 +62,7 @@ final class BrokerFaultsJourneyTest {
         open.robot.clickOn("#slow-disk-submit");
         Await.until("a slow disk", () -> node(1).faults().slowDiskMs() == 70);
         assertThat(faults()).containsExactly(new Fault.SlowDisk(1, 70));
-        open.awaitFact("broker-1", element -> element.tip().contains("slow disk 70 ms"));
+        open.awaitElement("broker-1", element -> element.tip().contains("slow disk 70 ms"));
         open.robot.type(KeyCode.D);
         Await.until("a mended disk", () -> !node(1).faults().diskNeedsMending());
 
@@ -70,7 +70,7 @@ final class BrokerFaultsJourneyTest {
         open.robot.clickOn("#clock-submit");
         Await.until("a wrong clock", () -> node(1).faults().skewMs() == 5_000);
         assertThat(faults()).containsExactly(new Fault.Skew(1, 5_000));
-        open.awaitFact("broker-1", element -> element.tip().contains("clock +5 s"));
+        open.awaitElement("broker-1", element -> element.tip().contains("clock +5 s"));
         open.robot.clickOn("#inspector-clock");
         open.robot.clickOn("#clock-right");
         Await.until("it is set right", () -> node(1).faults().skewMs() == 0);
@@ -91,7 +91,7 @@ final class BrokerFaultsJourneyTest {
 
         open.robot.press(KeyCode.SHIFT).type(KeyCode.K).release(KeyCode.SHIFT);
         awaitState(2, NodeState.POWER_LOST);
-        open.awaitFact("state-2", element -> element.state().equals("POWER_LOST"));
+        open.awaitElement("state-2", element -> element.state().equals("POWER_LOST"));
 
         Await.until("it can be wiped", () -> !button("#inspector-wipe").isDisabled());
         open.robot.clickOn("#inspector-wipe");
@@ -110,7 +110,7 @@ final class BrokerFaultsJourneyTest {
         select(3);
         open.robot.clickOn("#inspector-fill");
         awaitState(3, NodeState.DISK_FAILED);
-        open.awaitFact("state-3", element -> element.state().equals("DISK_FAILED"));
+        open.awaitElement("state-3", element -> element.state().equals("DISK_FAILED"));
         assertThat(faults()).containsExactly(new Fault.FullDisk(3));
         undo();
         awaitState(3, NodeState.RUNNING);

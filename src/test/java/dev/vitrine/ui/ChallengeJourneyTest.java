@@ -37,7 +37,7 @@ final class ChallengeJourneyTest {
 
             Await.until(
                     "the broker's button",
-                    () -> open.window().layout().stage().drawing().fact("kill-1") != null);
+                    () -> open.window().layout().stage().drawing().element("kill-1") != null);
             open.clickOn(open.window().layout().stage(), "kill-1");
             Await.until("the refusal", () -> said(open).startsWith("This challenge does not"));
             assertThat(said(open)).contains("shop: acks; payments: min.insync.replicas");

@@ -23,7 +23,7 @@ final class DiagnosticsJourneyTest {
     void leaderChangeIsExplainedAndBreaksNothing() {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             open.session().create(new Forms.Topic("orders", 3, 3, 2));
-            Await.until("orders on the stage", () -> open.hasFact("replica-orders-2@3"));
+            Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
             int leader = open.partition("orders", 1).leader();
             open.clickBroker(leader);
             open.robot.type(KeyCode.K);
@@ -39,8 +39,8 @@ final class DiagnosticsJourneyTest {
                 return true;
             });
             open.robot.type(KeyCode.W);
-            Await.until("the chain", () -> lensFact(open, "why-2") != null);
-            List<DrawnElement> links = facts(open, "why-");
+            Await.until("the chain", () -> lensElement(open, "why-2") != null);
+            List<DrawnElement> links = elements(open, "why-");
             assertThat(links)
                     .extracting(DrawnElement::text)
                     .first()
@@ -72,28 +72,28 @@ final class DiagnosticsJourneyTest {
             Await.until(
                     "the line's chain",
                     () -> "why".equals(open.window().drawer().shownProperty().get()));
-            assertThat(facts(open, "why-"))
+            assertThat(elements(open, "why-"))
                     .extracting(DrawnElement::text)
                     .anyMatch(text -> text.contains("broker " + leader + " is killed"));
 
             open.robot.clickOn("#tab-checks");
-            Await.until("the checks", () -> lensFact(open, "check-one-leader") != null);
-            assertThat(facts(open, "check-"))
+            Await.until("the checks", () -> lensElement(open, "check-one-leader") != null);
+            assertThat(elements(open, "check-"))
                     .hasSize(12)
                     .extracting(DrawnElement::state)
                     .isSubsetOf("HOLDS", "NOT_CHECKED");
-            assertThat(Fx.on(() -> lensFact(open, "check-one-leader").state())).isEqualTo("HOLDS");
+            assertThat(Fx.on(() -> lensElement(open, "check-one-leader").state())).isEqualTo("HOLDS");
 
             open.robot.clickOn("#tab-quorum");
             Await.until(
                     "the voters, and who leads them",
                     () ->
-                            open.window().drawer().view().drawing().facts().stream()
+                            open.window().drawer().view().drawing().elements().stream()
                                     .anyMatch(element ->
                                             element.id().startsWith("voter-")
                                                     && element.state().equals("LEADER")));
-            assertThat(Fx.on(() -> lensFact(open, "voter-" + leader).state())).isEqualTo("DOWN");
-            assertThat(facts(open, "voter-"))
+            assertThat(Fx.on(() -> lensElement(open, "voter-" + leader).state())).isEqualTo("DOWN");
+            assertThat(elements(open, "voter-"))
                     .extracting(DrawnElement::state)
                     .filteredOn("LEADER"::equals)
                     .hasSize(1);
@@ -111,20 +111,20 @@ final class DiagnosticsJourneyTest {
             Await.until(
                     "a second is over",
                     () ->
-                            open.window().drawer().view().drawing().facts().stream()
+                            open.window().drawer().view().drawing().elements().stream()
                                     .anyMatch(element -> element.state().equals("PIN")));
-            assertThat(facts(open, "pin-in-sync-"))
+            assertThat(elements(open, "pin-in-sync-"))
                     .extracting(DrawnElement::text)
                     .contains("broker " + leader + " is killed");
             clickThePinOfTheKill(open, leader);
 
             DrawingView strip = Fx.on(() -> (DrawingView) open.node("#metric-strip"));
             DrawnElement metric =
-                    Fx.on(() -> strip.drawing().fact("metric-UnderReplicatedPartitions"));
+                    Fx.on(() -> strip.drawing().element("metric-UnderReplicatedPartitions"));
             assertThat(metric.state()).isEqualTo("WARNING");
             open.clickOn(strip, metric.id());
-            Await.until("why it changed", () -> lensFact(open, "why-2") != null);
-            assertThat(facts(open, "why-"))
+            Await.until("why it changed", () -> lensElement(open, "why-2") != null);
+            assertThat(elements(open, "why-"))
                     .extracting(DrawnElement::text)
                     .anyMatch(text -> text.contains("broker " + leader + " is killed"));
             open.robot.type(KeyCode.M);
@@ -138,14 +138,14 @@ final class DiagnosticsJourneyTest {
         open.robot.clickOn("#time-pause");
         Await.until("time is paused", () -> open.window().shown().traffic().paused());
         DrawnElement pin =
-                facts(open, "pin-records-").stream()
+                elements(open, "pin-records-").stream()
                         .filter(element -> element.text().equals("broker " + killed + " is killed"))
                         .findFirst()
                         .orElseThrow();
         clickInLens(open, pin.id());
         Await.until("why", () -> "why".equals(open.window().drawer().shownProperty().get()));
-        Await.until("what it says of the kill", () -> lensFact(open, "why-0") != null);
-        assertThat(facts(open, "why-"))
+        Await.until("what it says of the kill", () -> lensElement(open, "why-0") != null);
+        assertThat(elements(open, "why-"))
                 .extracting(DrawnElement::text)
                 .anyMatch(text -> text.contains("broker " + killed + " is killed"));
         open.robot.clickOn("#time-pause");
@@ -156,13 +156,13 @@ final class DiagnosticsJourneyTest {
         open.clickOn(open.window().drawer().view(), id);
     }
 
-    private static DrawnElement lensFact(OpenWindow open, String id) {
-        return open.window().drawer().view().drawing().fact(id);
+    private static DrawnElement lensElement(OpenWindow open, String id) {
+        return open.window().drawer().view().drawing().element(id);
     }
 
-    private static List<DrawnElement> facts(OpenWindow open, String prefix) {
+    private static List<DrawnElement> elements(OpenWindow open, String prefix) {
         return Fx.on(() ->
-                open.window().drawer().view().drawing().facts().stream()
+                open.window().drawer().view().drawing().elements().stream()
                         .filter(element -> element.id().startsWith(prefix))
                         .toList());
     }

@@ -88,7 +88,7 @@ final class FirstLessonsJourneyTest {
             open.clickOn(open.window().layout().stage(), "kill-1");
             Await.until(
                     "a dead broker",
-                    () -> open.window().layout().stage().drawing().fact("restart-1") != null);
+                    () -> open.window().layout().stage().drawing().element("restart-1") != null);
             student.doOneThing();
             Await.until("the broker is missed", () -> text(open, "#missing").contains("Broker 1"));
 

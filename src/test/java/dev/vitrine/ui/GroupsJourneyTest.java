@@ -32,7 +32,7 @@ final class GroupsJourneyTest {
     static void opens() {
         open = OpenWindow.ofThreeBrokers();
         open.session().create(new Forms.Topic("orders", PARTITIONS, 3, 2));
-        Await.until("orders on the stage", () -> open.hasFact("replica-orders-5@3"));
+        Await.until("orders on the stage", () -> open.hasElement("replica-orders-5@3"));
         Fx.on(() -> {
             open.window().drawer().height(360);
             return true;
@@ -103,19 +103,19 @@ final class GroupsJourneyTest {
     }
 
     private static List<DrawnElement> drawn(String prefix) {
-        return open.window().drawer().view().drawing().facts().stream()
+        return open.window().drawer().view().drawing().elements().stream()
                 .filter(element -> element.id().startsWith(prefix))
                 .toList();
     }
 
     private static boolean lens(String id, String state) {
-        DrawnElement element = open.window().drawer().view().drawing().fact(id);
+        DrawnElement element = open.window().drawer().view().drawing().element(id);
         return element != null && element.state().equals(state);
     }
 
     private static String tip(String id) {
         return Fx.on(() -> {
-            DrawnElement element = open.window().drawer().view().drawing().fact(id);
+            DrawnElement element = open.window().drawer().view().drawing().element(id);
             return element == null ? "" : element.tip();
         });
     }
@@ -133,8 +133,8 @@ final class GroupsJourneyTest {
         open.clickBroker(leader);
         Await.until("the inspector shows it", () -> titleIs("Broker " + leader));
         open.robot.type(KeyCode.K);
-        Await.until("it is stale, or was", () -> open.hasFact("stale-checkout"));
-        Await.until("it has heard", () -> !open.hasFact("stale-checkout"));
+        Await.until("it is stale, or was", () -> open.hasElement("stale-checkout"));
+        Await.until("it has heard", () -> !open.hasElement("stale-checkout"));
         assertThat(open.shown().metadataOf("checkout").healed())
                 .anyMatch(each -> each.believed().equals(Integer.toString(leader)));
         open.robot.type(KeyCode.R);

@@ -43,7 +43,7 @@ final class HeldFramesJourneyTest {
 
         sendOne();
         Held request = parked("a request", each -> !each.isAnswer());
-        assertThat(open.fact("frame-" + request.frame()).state()).isEqualTo("HELD");
+        assertThat(open.element("frame-" + request.frame()).state()).isEqualTo("HELD");
         select(request);
         open.robot.clickOn("#inspector-show-bytes");
         Await.until("its bytes", () -> hasField("requestApiKey 0"));
@@ -71,7 +71,7 @@ final class HeldFramesJourneyTest {
                 () ->
                         open.window().model().snapshot().activity().stream()
                                 .anyMatch(line -> line.text().equals(swallowed)));
-        open.awaitFact(
+        open.awaitElement(
                 "swallowed-" + second.frame(),
                 element -> element.tip().contains("dropped on request"));
         open.session().cluster().apply(Fault.parse("release")).join();
@@ -83,12 +83,12 @@ final class HeldFramesJourneyTest {
         open.robot.clickOn("#addTopic");
         open.robot.clickOn("#add-topic-name").eraseText(20).write("orders");
         open.submit("#add-topic");
-        Await.until("orders on the stage", () -> open.hasFact("replica-orders-2@3"));
+        Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
         open.robot.clickOn("#addProducer");
         open.robot.clickOn("#add-producer-rate");
         open.robot.push(KeyCode.SHORTCUT, KeyCode.A).write("0");
         open.submit("#add-producer");
-        Await.until("the producer's card", () -> open.hasFact("client-checkout"));
+        Await.until("the producer's card", () -> open.hasElement("client-checkout"));
     }
 
     private static void sendOne() {
@@ -106,7 +106,7 @@ final class HeldFramesJourneyTest {
                 what,
                 () -> {
                     for (Held each : open.window().model().snapshot().traffic().waiting()) {
-                        if (wanted.test(each) && open.hasFact("frame-" + each.frame())) {
+                        if (wanted.test(each) && open.hasElement("frame-" + each.frame())) {
                             return true;
                         }
                     }
@@ -139,7 +139,7 @@ final class HeldFramesJourneyTest {
     }
 
     private static boolean hasField(String text) {
-        return open.window().drawer().view().drawing().facts().stream()
+        return open.window().drawer().view().drawing().elements().stream()
                 .map(DrawnElement::text)
                 .anyMatch(text::equals);
     }

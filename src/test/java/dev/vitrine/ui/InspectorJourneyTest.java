@@ -66,7 +66,7 @@ class InspectorJourneyTest {
     @Test
     void aProducersAcksAndKeysAreChanged() {
         open.session().start(new Forms.Producer("checkout", "orders", "all", 5, "", 0));
-        Await.until("its card", () -> open.hasFact("client-checkout"));
+        Await.until("its card", () -> open.hasElement("client-checkout"));
         select(new Subject.OfClient("checkout"));
         Await.until("the button", () -> open.window().scene().lookup("#inspector-change") != null);
 

@@ -54,7 +54,7 @@ final class KeyboardJourneyTest {
         open.robot.type(KeyCode.SPACE);
         Await.until("the form has the focus", () -> isFocused("#add-topic-name"));
         open.robot.type(KeyCode.ENTER);
-        Await.until("orders on the stage", () -> open.hasFact("replica-orders-2@3"));
+        Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
 
         goTo("#addProducer");
         open.robot.type(KeyCode.SPACE);
@@ -112,19 +112,19 @@ final class KeyboardJourneyTest {
                 "its offset is marked",
                 () -> {
                     DrawnElement offset =
-                            lens().drawing().fact(record.id().replace("record-", "offset-"));
+                            lens().drawing().element(record.id().replace("record-", "offset-"));
                     return offset != null && offset.state().equals("CHOSEN");
                 });
     }
 
     private List<DrawnElement> records() {
-        return lens().drawing().facts().stream()
+        return lens().drawing().elements().stream()
                 .filter(element -> element.id().startsWith("record-"))
                 .toList();
     }
 
     private boolean has(String id) {
-        return lens().drawing().fact(id) != null;
+        return lens().drawing().element(id) != null;
     }
 
     private long highWatermark() {

@@ -130,7 +130,7 @@ final class LanguageTest {
             case TextInputControl input -> add(input.getPromptText(), texts);
             case Text text -> add(text.getText(), texts);
             case DrawingView drawing -> {
-                for (DrawnElement element : drawing.drawing().facts()) {
+                for (DrawnElement element : drawing.drawing().elements()) {
                     add(element.text(), texts);
                     add(element.tip(), texts);
                 }

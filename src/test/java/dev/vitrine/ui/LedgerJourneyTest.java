@@ -41,12 +41,12 @@ final class LedgerJourneyTest {
             int old = loseFive();
 
             open.robot.clickOn("#tab-ledger");
-            Await.until("the ledger says so", () -> lens().fact("fate/checkout/LOST") != null);
+            Await.until("the ledger says so", () -> lens().element("fate/checkout/LOST") != null);
             DrawnElement lost =
-                    Fx.on(() -> Objects.requireNonNull(lens().fact("fate/checkout/LOST")));
+                    Fx.on(() -> Objects.requireNonNull(lens().element("fate/checkout/LOST")));
             assertThat(lost.text()).isEqualTo("5 acknowledged, LOST");
             String totals =
-                    Fx.on(() -> Objects.requireNonNull(lens().fact("totals-checkout")).text());
+                    Fx.on(() -> Objects.requireNonNull(lens().element("totals-checkout")).text());
             assertThat(totals).isEqualTo("sent 15 = acknowledged 15 + failed 0 + pending 0");
 
             clickInLens("fate/checkout/LOST");
@@ -69,7 +69,7 @@ final class LedgerJourneyTest {
                                                             "highlighted: 5 acknowledged, LOST")));
             List<DrawnElement> cells =
                     Fx.on(() ->
-                            lens().facts().stream()
+                            lens().elements().stream()
                                     .filter(element -> element.id().startsWith("cell-" + old + "-"))
                                     .filter(element -> element.state().equals("LOST"))
                                     .toList());
@@ -101,7 +101,7 @@ final class LedgerJourneyTest {
     private int loseFive() {
         Session session = open.session();
         createTopic(session);
-        Await.until("orders on the stage", () -> open.hasFact("replica-orders-0@3"));
+        Await.until("orders on the stage", () -> open.hasElement("replica-orders-0@3"));
         session.start(new Forms.Producer("checkout", "orders", "1", 0, "k3, k7", 0));
         session.send("checkout", 10);
         Await.until("ten are committed everywhere", () -> everyHighWatermarkIs(10));
@@ -169,14 +169,14 @@ final class LedgerJourneyTest {
 
     private List<String> remarks() {
         return Fx.on(() ->
-                lens().facts().stream()
+                lens().elements().stream()
                         .filter(element -> element.id().startsWith("remark-"))
                         .map(DrawnElement::text)
                         .toList());
     }
 
     private long ghosts(int node) {
-        return lens().facts().stream()
+        return lens().elements().stream()
                 .filter(element -> element.id().startsWith("ghost-" + node + "-"))
                 .filter(element -> element.state().equals("LOST"))
                 .count();
@@ -188,7 +188,7 @@ final class LedgerJourneyTest {
     }
 
     private static long frames(Drawing stage, int broker) {
-        DrawnElement card = stage.fact("broker-" + broker);
+        DrawnElement card = stage.element("broker-" + broker);
         return card == null ? 0 : frames(stage, card.bounds().y(), card.bounds().bottom());
     }
 
@@ -202,7 +202,7 @@ final class LedgerJourneyTest {
                 .count();
     }
 
-    private void clickInLens(String fact) {
-        open.clickOn(open.window().drawer().view(), fact);
+    private void clickInLens(String id) {
+        open.clickOn(open.window().drawer().view(), id);
     }
 }

@@ -154,7 +154,7 @@ final class LessonStudent {
     /// order of the turn.
     private String control() {
         List<String> controls =
-                open.window().layout().stage().drawing().facts().stream()
+                open.window().layout().stage().drawing().elements().stream()
                         .filter(element -> element.action() != null)
                         .filter(element -> List.of("STARTS", "STOPS").contains(element.state()))
                         .map(DrawnElement::id)

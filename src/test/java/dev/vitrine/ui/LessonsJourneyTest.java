@@ -48,7 +48,7 @@ final class LessonsJourneyTest {
 
             open.press("#restart-lesson");
             Await.until("the first step again", () -> tells(lesson, first, 0));
-            Await.until("what it points at", () -> open.hasFact("replica-orders-0@1"));
+            Await.until("what it points at", () -> open.hasElement("replica-orders-0@1"));
             assertThat(open.partition("orders", 0).highWatermark()).isZero();
 
             open.press("#leave-lesson");

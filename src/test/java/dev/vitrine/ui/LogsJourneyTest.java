@@ -27,7 +27,7 @@ final class LogsJourneyTest {
     static void opens() {
         open = OpenWindow.ofThreeBrokers();
         open.session().create(new Forms.Topic("orders", 1, 3, 1));
-        Await.until("orders on the stage", () -> open.hasFact("replica-orders-0@3"));
+        Await.until("orders on the stage", () -> open.hasElement("replica-orders-0@3"));
         open.session().start(new Forms.Producer("checkout", "orders", "all", 0, "k3, k7", 0));
         open.session().send("checkout", RECORDS);
         Await.until(
@@ -83,7 +83,7 @@ final class LogsJourneyTest {
         Await.until("a record with its key", () -> "k7".equals(text("cell-2-5")));
         clickOn("cell-2-5");
         Await.until("its offset is picked", () -> "CHOSEN".equals(state("offset-5")));
-        assertThat(Fx.on(() -> Objects.requireNonNull(fact("record-5")).tip()))
+        assertThat(Fx.on(() -> Objects.requireNonNull(element("record-5")).tip()))
                 .startsWith("Offset 5")
                 .contains("k7");
         clickOn("cell-2-5");
@@ -111,21 +111,21 @@ final class LogsJourneyTest {
         return open.window().drawer().view();
     }
 
-    private static DrawnElement fact(String id) {
-        return lens().drawing().fact(id);
+    private static DrawnElement element(String id) {
+        return lens().drawing().element(id);
     }
 
     private static boolean has(String id) {
-        return fact(id) != null;
+        return element(id) != null;
     }
 
     private static String state(String id) {
-        DrawnElement element = fact(id);
+        DrawnElement element = element(id);
         return element == null ? "" : element.state();
     }
 
     private static String text(String id) {
-        DrawnElement element = fact(id);
+        DrawnElement element = element(id);
         return element == null ? "" : element.text();
     }
 
@@ -134,7 +134,7 @@ final class LogsJourneyTest {
     }
 
     private static double widthNow(String id) {
-        DrawnElement element = fact(id);
+        DrawnElement element = element(id);
         return element == null ? 0 : element.bounds().width();
     }
 

@@ -39,7 +39,7 @@ final class LogsTruthTest {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             Session session = open.session();
             session.create(new Forms.Topic("orders", 1, 3, 2));
-            Await.until("orders on the stage", () -> open.hasFact("replica-orders-0@3"));
+            Await.until("orders on the stage", () -> open.hasElement("replica-orders-0@3"));
             produce(session);
             Fx.on(() -> {
                 open.window().model().selectionProperty().set(new Subject.OfPartition("orders", 0));
@@ -70,10 +70,10 @@ final class LogsTruthTest {
 
             PartitionView view = open.partition("orders", 0);
             Drawing lens = Fx.on(() -> open.window().drawer().view().drawing());
-            DrawnElement high = Objects.requireNonNull(lens.fact("high-watermark"));
+            DrawnElement high = Objects.requireNonNull(lens.element("high-watermark"));
             assertThat(high.text()).isEqualTo("high watermark = LSO = log end " + RECORDS);
             assertThat(view.highWatermark()).isEqualTo(RECORDS);
-            assertThat(lens.fact("record-" + (RECORDS - 1))).isNotNull();
+            assertThat(lens.element("record-" + (RECORDS - 1))).isNotNull();
         }
     }
 
@@ -89,7 +89,7 @@ final class LogsTruthTest {
     }
 
     private static List<DrawnElement> cells(OpenWindow open) {
-        return open.window().drawer().view().drawing().facts().stream()
+        return open.window().drawer().view().drawing().elements().stream()
                 .filter(element -> element.id().startsWith("cell-"))
                 .toList();
     }

@@ -104,7 +104,7 @@ final class OpenWindow implements AutoCloseable {
     static OpenWindow withOrders() {
         OpenWindow opened = ofThreeBrokers();
         opened.session().create(new Forms.Topic("orders", 1, 3, 2));
-        Await.until("orders on the stage", () -> opened.hasFact("replica-orders-0@3"));
+        Await.until("orders on the stage", () -> opened.hasElement("replica-orders-0@3"));
         return opened;
     }
 
@@ -112,7 +112,7 @@ final class OpenWindow implements AutoCloseable {
         OpenWindow opened = with(StartOptions.ofFreePlay(basePort), lessons);
         Await.until("the cluster runs", () -> opened.window.session() != null);
         opened.session().awaitReady();
-        Await.until("three brokers on the stage", () -> opened.hasFact("broker-3"));
+        Await.until("three brokers on the stage", () -> opened.hasElement("broker-3"));
         return opened;
     }
 
@@ -162,20 +162,20 @@ final class OpenWindow implements AutoCloseable {
         return Objects.requireNonNull(shown().partition(topic, number), topic + "-" + number);
     }
 
-    boolean hasFact(String id) {
-        return window.stage().drawing().fact(id) != null;
+    boolean hasElement(String id) {
+        return window.stage().drawing().element(id) != null;
     }
 
-    DrawnElement fact(String id) {
-        return Fx.on(() -> Objects.requireNonNull(window.stage().drawing().fact(id), id));
+    DrawnElement element(String id) {
+        return Fx.on(() -> Objects.requireNonNull(window.stage().drawing().element(id), id));
     }
 
     /// Waits until something is drawn so: what is read comes a little later than it became so.
-    void awaitFact(String id, Predicate<DrawnElement> isSo) {
+    void awaitElement(String id, Predicate<DrawnElement> isSo) {
         Await.until(
                 id + " as it is",
                 () -> {
-                    DrawnElement element = window.stage().drawing().fact(id);
+                    DrawnElement element = window.stage().drawing().element(id);
                     return element != null && isSo.test(element);
                 });
     }
@@ -191,14 +191,14 @@ final class OpenWindow implements AutoCloseable {
     }
 
     /// Clicks the middle of something that is drawn.
-    void clickOn(DrawingView view, String fact) {
-        clickOn(() -> view.localToScreen(Objects.requireNonNull(view.centreOf(fact), fact)));
+    void clickOn(DrawingView view, String id) {
+        clickOn(() -> view.localToScreen(Objects.requireNonNull(view.centreOf(id), id)));
     }
 
     /// @param inside where, from its upper left corner
-    void clickOn(DrawingView view, String fact, Point2D inside) {
+    void clickOn(DrawingView view, String id, Point2D inside) {
         clickOn(() -> {
-            Box box = Objects.requireNonNull(view.drawing().fact(fact), fact).bounds();
+            Box box = Objects.requireNonNull(view.drawing().element(id), id).bounds();
             return view.localToScreen(box.x() + inside.getX(), box.y() + inside.getY());
         });
     }
@@ -215,10 +215,10 @@ final class OpenWindow implements AutoCloseable {
         robot.clickOn("#addTopic");
         robot.clickOn("#add-topic-name").eraseText(20).write("orders");
         submit("#add-topic");
-        Await.until("orders on the stage", () -> hasFact("replica-orders-2@3"));
+        Await.until("orders on the stage", () -> hasElement("replica-orders-2@3"));
         robot.clickOn("#addProducer");
         submit("#add-producer");
-        Await.until("the producer's card", () -> hasFact("client-checkout"));
+        Await.until("the producer's card", () -> hasElement("client-checkout"));
     }
 
     /// Presses a form's button, and waits until the form is gone: it stays while that is done.

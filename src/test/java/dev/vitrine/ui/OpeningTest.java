@@ -26,7 +26,7 @@ final class OpeningTest {
     void aRunIsShownAtItsEnd() {
         Path run = Path.of("src/test/resources/released/run.vitrine");
         try (OpenWindow open = OpenWindow.with(StartOptions.ofRun(run), LESSONS)) {
-            Await.until("the broker of the run", () -> open.hasFact("broker-1"));
+            Await.until("the broker of the run", () -> open.hasElement("broker-1"));
             assertThat(open.shown().partition("orders", 0)).isNotNull();
             assertThat(open.window().session()).isNull();
             assertThat(Fx.on(() -> open.window().travel().isOver())).isTrue();

@@ -44,7 +44,7 @@ final class PastJourneyTest {
                 return true;
             });
             session.create(new Forms.Topic("orders", 1, 3, 2));
-            Await.until("orders on the stage", () -> open.hasFact("replica-orders-0@3"));
+            Await.until("orders on the stage", () -> open.hasElement("replica-orders-0@3"));
             session.start(new Forms.Producer("checkout", "orders", "all", 0, "k3, k7", 0));
             long then = sends(6);
             sends(4);
@@ -128,7 +128,7 @@ final class PastJourneyTest {
             open.window().model().selectionProperty().set(new Subject.OfMessage(produce.seq()));
             return true;
         });
-        Await.until("its bytes", () -> hasFact("requestApiKey 0"));
+        Await.until("its bytes", () -> hasElement("requestApiKey 0"));
     }
 
     private void keepsAndOpens(Path run) {
@@ -147,11 +147,11 @@ final class PastJourneyTest {
 
     private void aClickOnTheTimelineGoesThere() {
         open.robot.clickOn("#tab-timeline");
-        Await.until("the timeline", () -> lens().fact("timeline-axis") != null);
+        Await.until("the timeline", () -> lens().element("timeline-axis") != null);
         long before = Fx.on(this::shownMs);
         Point2D at =
                 Fx.on(() -> {
-                    Box axis = Objects.requireNonNull(lens().fact("timeline-axis")).bounds();
+                    Box axis = Objects.requireNonNull(lens().element("timeline-axis")).bounds();
                     return open.window()
                             .drawer()
                             .view()
@@ -170,21 +170,21 @@ final class PastJourneyTest {
     }
 
     private String totals() {
-        DrawnElement totals = lens().fact("totals-checkout");
+        DrawnElement totals = lens().element("totals-checkout");
         return totals == null ? "" : totals.text();
     }
 
     /// Of the records in broker 1's log, as far as they are known.
     private List<String> keys() {
-        return lens().facts().stream()
+        return lens().elements().stream()
                 .filter(element ->
                         element.id().startsWith("cell-1-") && element.text().startsWith("k"))
                 .map(DrawnElement::text)
                 .toList();
     }
 
-    private boolean hasFact(String text) {
-        return lens().facts().stream().anyMatch(element -> element.text().equals(text));
+    private boolean hasElement(String text) {
+        return lens().elements().stream().anyMatch(element -> element.text().equals(text));
     }
 
     private String said() {

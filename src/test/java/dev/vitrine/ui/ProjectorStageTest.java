@@ -89,7 +89,7 @@ final class ProjectorStageTest {
         screen.resize(isLecture ? 1_920 : 1_440, isLecture ? 1_080 : 900);
         show.run();
         CannedWindow.settle(window);
-        return screen.stage().drawing().facts().stream()
+        return screen.stage().drawing().elements().stream()
                 .map(DrawnElement::id)
                 .filter(each -> each.startsWith("client-") || each.startsWith("cell-"))
                 .map(each -> each.startsWith("cell-") ? "records" : each)

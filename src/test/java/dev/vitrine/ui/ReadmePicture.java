@@ -41,7 +41,7 @@ final class ReadmePicture {
     }
 
     private static Optional<String> pulsing(OpenWindow open) {
-        return open.window().layout().stage().drawing().facts().stream()
+        return open.window().layout().stage().drawing().elements().stream()
                 .filter(element -> element.action() != null && element.state().equals("STOPS"))
                 .map(DrawnElement::id)
                 .findFirst();

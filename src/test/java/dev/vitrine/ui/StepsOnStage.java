@@ -108,7 +108,7 @@ public final class StepsOnStage extends StepAudience {
                     default -> throw new IllegalArgumentException("a step points at " + thing);
                 };
         List<Box> rings =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(each ->
                                 id.endsWith("@") ? each.id().startsWith(id) : each.id().equals(id))
                         .map(DrawnElement::bounds)

@@ -34,7 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// After a storm of faults, at rest, every fact on the stage is what an outside admin client says.
+/// After a storm of faults, at rest, every element on the stage is what an outside admin client says.
 @Tag("slow")
 final class StormTruthTest {
     private static final int PARTITIONS = 4;
@@ -58,11 +58,11 @@ final class StormTruthTest {
                     "heal");
 
     @Test
-    void everyFactIsWhatAnAdminClientSays() throws Exception {
+    void everyElementIsWhatAnAdminClientSays() throws Exception {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             Session session = open.session();
             session.create(new Forms.Topic("orders", PARTITIONS, 3, 2));
-            Await.until("orders on the stage", () -> open.hasFact("replica-orders-3@3"));
+            Await.until("orders on the stage", () -> open.hasElement("replica-orders-3@3"));
             session.start(new Forms.Producer("checkout", "orders", "all", 20, "a, b, c, d, e", 0));
             session.start(new Forms.Consumer("billing-1", "billing", "orders"));
             session.start(new Forms.Consumer("billing-2", "billing", "orders"));
@@ -132,10 +132,10 @@ final class StormTruthTest {
         return group.lags().stream().allMatch(lag -> lag.committed() >= 0);
     }
 
-    /// What the facts say, a line each.
+    /// What the elements say, a line each.
     private static TreeMap<String, String> drawn(OpenWindow open) {
         TreeMap<String, String> drawn = new TreeMap<>();
-        for (DrawnElement element : open.window().stage().drawing().facts()) {
+        for (DrawnElement element : open.window().stage().drawing().elements()) {
             String id = element.id();
             if (id.startsWith("replica-orders-")) {
                 drawn.put(id, element.state() + ", " + offsets(element.tip()));

@@ -42,8 +42,8 @@ final class SubjectsJourneyTest {
         open.session().create(new Forms.Topic("orders", 2, 3, 2));
         open.session().start(new Forms.Producer("checkout", "orders", "all", 5, "", 0));
         open.session().start(new Forms.Consumer("billing-1", "billing", "orders"));
-        Await.until("the topic's lanes", () -> open.hasFact("replica-orders-1@3"));
-        Await.until("the producer", () -> open.hasFact("client-checkout"));
+        Await.until("the topic's lanes", () -> open.hasElement("replica-orders-1@3"));
+        Await.until("the producer", () -> open.hasElement("client-checkout"));
         Await.until("the member owns all", () -> isOwned());
     }
 
@@ -57,7 +57,7 @@ final class SubjectsJourneyTest {
         return group != null
                 && group.members().size() == 1
                 && group.members().getFirst().assignment().size() == 2
-                && open.hasFact("group-billing");
+                && open.hasElement("group-billing");
     }
 
     @Test
@@ -150,7 +150,7 @@ final class SubjectsJourneyTest {
     private static void click(String id) {
         DrawingView stage = open.window().stage();
         open.clickOn(() -> {
-            Box box = Objects.requireNonNull(stage.drawing().fact(id), id).bounds();
+            Box box = Objects.requireNonNull(stage.drawing().element(id), id).bounds();
             return stage.localToScreen(
                     box.x() + NAME_X, box.y() + Math.min(NAME_Y, box.height() / 2));
         });

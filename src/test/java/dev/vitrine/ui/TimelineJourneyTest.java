@@ -34,7 +34,7 @@ final class TimelineJourneyTest {
     static void opens() {
         open = OpenWindow.withOrders();
         open.session().start(new Forms.Producer("checkout", "orders", "all", 0, "", 0));
-        Await.until("the producer's card", () -> open.hasFact("client-checkout"));
+        Await.until("the producer's card", () -> open.hasElement("client-checkout"));
         Fx.on(() -> {
             open.window().drawer().height(DRAWER_HEIGHT);
             return true;
@@ -81,8 +81,8 @@ final class TimelineJourneyTest {
     }
 
     private static double apart(List<DrawnElement> two) {
-        DrawnElement first = drawing().fact(two.get(0).id());
-        DrawnElement second = drawing().fact(two.get(1).id());
+        DrawnElement first = drawing().element(two.get(0).id());
+        DrawnElement second = drawing().element(two.get(1).id());
         return first == null || second == null
                 ? Double.MAX_VALUE
                 : Math.abs(second.bounds().x() - first.bounds().x());
@@ -113,7 +113,7 @@ final class TimelineJourneyTest {
         Await.until(
                 "the wire inspector shows it",
                 () -> {
-                    DrawnElement head = drawing().fact("wire-head");
+                    DrawnElement head = drawing().element("wire-head");
                     return head != null
                             && head.text().equals("Produce")
                             && head.tip().contains("checkout");
@@ -152,7 +152,7 @@ final class TimelineJourneyTest {
     }
 
     private static List<DrawnElement> arrows() {
-        return drawing().facts().stream()
+        return drawing().elements().stream()
                 .filter(element -> element.id().startsWith("arrow-"))
                 .toList();
     }

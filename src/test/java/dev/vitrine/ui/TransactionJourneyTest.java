@@ -41,7 +41,7 @@ class TransactionJourneyTest {
                         .getEditor()
                         .setText("0"));
         open.submit("#add-producer");
-        Await.until("its card", () -> open.hasFact("client-checkout"));
+        Await.until("its card", () -> open.hasElement("client-checkout"));
         open.robot.interact(() ->
                 open.window().model().selectionProperty().set(new Subject.OfClient("checkout")));
         Await.until("its buttons", () -> button("begin") != null);

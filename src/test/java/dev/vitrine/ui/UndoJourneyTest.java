@@ -22,7 +22,7 @@ class UndoJourneyTest {
     void aSettingAndAKilledBrokerAreTakenBack() {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             open.session().create(new Forms.Topic("orders", 1, 3, 2));
-            Await.until("orders on the stage", () -> open.hasFact("replica-orders-0@3"));
+            Await.until("orders on the stage", () -> open.hasElement("replica-orders-0@3"));
             setMinInSync(open, "1");
             Await.until("it is set", () -> "1".equals(configs(open).get("min.insync.replicas")));
 

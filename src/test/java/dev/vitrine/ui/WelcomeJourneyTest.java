@@ -160,13 +160,13 @@ final class WelcomeJourneyTest {
     }
 
     private static boolean hasMovingRecord(OpenWindow open) {
-        return open.window().layout().stage().drawing().facts().stream()
+        return open.window().layout().stage().drawing().elements().stream()
                 .anyMatch(element -> element.role() == DrawnElement.Role.MESSAGE);
     }
 
     /// The control that pulses.
     private static Optional<String> control(OpenWindow open) {
-        return open.window().layout().stage().drawing().facts().stream()
+        return open.window().layout().stage().drawing().elements().stream()
                 .filter(element -> element.action() != null && element.state().equals("STOPS"))
                 .map(DrawnElement::id)
                 .findFirst();

@@ -149,12 +149,12 @@ class WindowFitsTest {
         return found;
     }
 
-    /// Facts of a drawing that are not wholly in it, or share a place.
+    /// Elements of a drawing that are not wholly in it, or share a place.
     private static List<String> outside(DrawingView view) {
         List<String> found = new ArrayList<>();
         Drawing drawing = view.drawing();
         double reached = 0;
-        for (DrawnElement element : drawing.facts()) {
+        for (DrawnElement element : drawing.elements()) {
             if (element.bounds().x() < reached || element.bounds().right() > view.getWidth()) {
                 found.add(element.id() + " lies at " + element.bounds() + " of " + view.getWidth());
             }

@@ -34,7 +34,7 @@ final class WindowJourneyTest {
         Await.until("records acknowledged", () -> acknowledged() >= 10);
 
         int leader = open.partition("orders", 0).leader();
-        open.awaitFact("replica-orders-0@" + leader, element -> element.state().equals("LEADER"));
+        open.awaitElement("replica-orders-0@" + leader, element -> element.state().equals("LEADER"));
 
         open.clickBroker(leader);
         Await.until("the inspector shows it", () -> titleIs("Broker " + leader));
@@ -42,12 +42,12 @@ final class WindowJourneyTest {
         Await.until(
                 "another leads orders-0",
                 () -> {
-                    DrawnElement dead = open.window().stage().drawing().fact("broker-" + leader);
+                    DrawnElement dead = open.window().stage().drawing().element("broker-" + leader);
                     return dead != null && dead.state().equals("KILLED") && leads(leader) > 0;
                 });
         int next = Fx.on(() -> leads(leader));
         assertThat(next).isPositive().isNotEqualTo(leader);
-        assertThat(open.fact("replica-orders-0@" + leader).state()).isEqualTo("GONE");
+        assertThat(open.element("replica-orders-0@" + leader).state()).isEqualTo("GONE");
         Await.until("the chip says so", () -> labelIs("#brokersDown", "1 of 3 brokers down"));
 
         long before = Fx.on(WindowJourneyTest::acknowledged);
@@ -82,7 +82,7 @@ final class WindowJourneyTest {
         open.robot.clickOn("#story-filter").write("k?");
         String typed = Fx.on(() -> ((TextInputControl) open.node("#story-filter")).getText());
         assertThat(typed).isEqualTo("k?");
-        assertThat(open.fact("broker-1").state()).isEqualTo("RUNNING");
+        assertThat(open.element("broker-1").state()).isEqualTo("RUNNING");
         open.robot.eraseText(2);
         open.robot.clickOn("#stage");
     }
@@ -131,7 +131,7 @@ final class WindowJourneyTest {
     /// Who leads orders-0 in the picture, other than `but`; 0 for nobody.
     private static int leads(int but) {
         for (int node = 1; node <= 3; node++) {
-            DrawnElement lane = open.window().stage().drawing().fact("replica-orders-0@" + node);
+            DrawnElement lane = open.window().stage().drawing().element("replica-orders-0@" + node);
             if (node != but && lane != null && lane.state().equals("LEADER")) {
                 return node;
             }

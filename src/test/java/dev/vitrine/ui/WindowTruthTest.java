@@ -38,7 +38,7 @@ final class WindowTruthTest {
             Session session = open.session();
             session.create(new Forms.Topic("orders", PARTITIONS, 3, 2));
             session.start(new Forms.Producer("checkout", "orders", "all", 0, "", 0));
-            Await.until("orders on the stage", () -> open.hasFact("replica-orders-2@3"));
+            Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
             session.send("checkout", RECORDS);
             Await.until("they are acknowledged", () -> acknowledged(open) == RECORDS);
 
@@ -88,15 +88,15 @@ final class WindowTruthTest {
         return view.logs().stream().mapToLong(log -> log.logEndOffset()).max().orElse(-1);
     }
 
-    /// Read off the stage's facts, nothing else.
+    /// Read off the stage's elements, nothing else.
     private static Map<Integer, Said> picture(OpenWindow open) {
         Map<Integer, Said> texts = new TreeMap<>();
-        List<DrawnElement> facts = open.window().stage().drawing().facts();
+        List<DrawnElement> elements = open.window().stage().drawing().elements();
         for (int number = 0; number < PARTITIONS; number++) {
             List<Integer> leads = new ArrayList<>();
             List<Integer> inSync = new ArrayList<>();
             List<String> ends = new ArrayList<>();
-            for (DrawnElement element : facts) {
+            for (DrawnElement element : elements) {
                 String prefix = "replica-orders-" + number + "@";
                 if (!element.id().startsWith(prefix)) {
                     continue;

@@ -84,7 +84,7 @@ final class WireJourneyTest {
     private static void aFieldMarksItsBytes() {
         String value =
                 Fx.on(() ->
-                        drawing().facts().stream()
+                        drawing().elements().stream()
                                 .filter(element -> element.text().startsWith("value \""))
                                 .findFirst()
                                 .orElseThrow()
@@ -93,7 +93,7 @@ final class WireJourneyTest {
         Await.until(
                 "its bytes are marked",
                 () ->
-                        drawing().facts().stream()
+                        drawing().elements().stream()
                                 .anyMatch(element ->
                                         element.id().startsWith("bytes-")
                                                 && element.state().equals("MARKED")));
@@ -108,7 +108,7 @@ final class WireJourneyTest {
     }
 
     private static Optional<DrawnElement> answered() {
-        return drawing().facts().stream()
+        return drawing().elements().stream()
                 .filter(element ->
                         element.id().startsWith("arrow-")
                                 && element.text().equals("Produce")
@@ -121,11 +121,11 @@ final class WireJourneyTest {
     }
 
     private static boolean field(String text) {
-        return drawing().facts().stream().anyMatch(element -> element.text().equals(text));
+        return drawing().elements().stream().anyMatch(element -> element.text().equals(text));
     }
 
     private static boolean hasFieldThatStartsWith(String text) {
-        return drawing().facts().stream()
+        return drawing().elements().stream()
                 .anyMatch(element ->
                         element.id().startsWith("field-") && element.text().startsWith(text));
     }

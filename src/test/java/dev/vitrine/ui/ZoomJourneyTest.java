@@ -21,14 +21,14 @@ import java.util.TreeMap;
 final class ZoomJourneyTest {
     private static final int PARTITIONS = 3;
 
-    /// What the facts about the topic's replicas begin with: `replica-orders-2@3`.
+    /// What the ids of the topic's replicas begin with: `replica-orders-2@3`.
     private static final String REPLICA = "replica-orders-";
 
     @Test
     void keysAndButtonsZoomAndEachLevelTellsTheSame() {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             open.session().create(new Forms.Topic("orders", PARTITIONS, 3, 2));
-            Await.until("orders on the stage", () -> open.hasFact("replica-orders-2@3"));
+            Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
             Await.until("all in sync", () -> open.window().shown().underReplicated() == 0);
             assertThat(level(open)).isEqualTo("Logs · auto");
 
@@ -69,7 +69,7 @@ final class ZoomJourneyTest {
 
     private static Map<Integer, Integer> leaders(OpenWindow open) {
         Map<Integer, Integer> leaders = new TreeMap<>();
-        for (DrawnElement element : open.window().stage().drawing().facts()) {
+        for (DrawnElement element : open.window().stage().drawing().elements()) {
             if (element.id().startsWith(REPLICA) && element.state().equals("LEADER")) {
                 String[] partitionAndNode = element.id().substring(REPLICA.length()).split("@");
                 leaders.put(

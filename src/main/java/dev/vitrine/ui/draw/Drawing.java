@@ -8,22 +8,22 @@ import java.util.List;
 ///
 /// @param width in pixels at 100 %
 /// @param shapes to paint, in order
-/// @param facts what the shapes show; where two overlap, the later one is on top
-public record Drawing(double width, double height, List<Shape> shapes, List<DrawnElement> facts) {
+/// @param elements what the shapes show; where two overlap, the later one is on top
+public record Drawing(double width, double height, List<Shape> shapes, List<DrawnElement> elements) {
     public static final Drawing EMPTY = new Drawing(0, 0, List.of(), List.of());
 
     /// The topmost element at a point.
     public @Nullable DrawnElement at(double x, double y) {
-        for (int i = facts.size() - 1; i >= 0; i--) {
-            if (facts.get(i).bounds().contains(x, y)) {
-                return facts.get(i);
+        for (int i = elements.size() - 1; i >= 0; i--) {
+            if (elements.get(i).bounds().contains(x, y)) {
+                return elements.get(i);
             }
         }
         return null;
     }
 
-    public @Nullable DrawnElement fact(String id) {
-        for (DrawnElement element : facts) {
+    public @Nullable DrawnElement element(String id) {
+        for (DrawnElement element : elements) {
             if (element.id().equals(id)) {
                 return element;
             }

@@ -15,7 +15,7 @@ public final class DrawingBuilder {
 
     private final TextMeasure measure;
     private final List<Shape> shapes = new ArrayList<>();
-    private final List<DrawnElement> facts = new ArrayList<>();
+    private final List<DrawnElement> elements = new ArrayList<>();
 
     public DrawingBuilder(TextMeasure measure) {
         this.measure = measure;
@@ -26,17 +26,17 @@ public final class DrawingBuilder {
     }
 
     public void add(DrawnElement element) {
-        facts.add(element);
+        elements.add(element);
     }
 
     /// Adds an element below those that were added since there were `below` elements.
     public void add(int below, DrawnElement element) {
-        facts.add(below, element);
+        elements.add(below, element);
     }
 
     /// How many elements there are.
-    public int elements() {
-        return facts.size();
+    public int elementCount() {
+        return elements.size();
     }
 
     public double width(String text, TextStyle style) {
@@ -142,6 +142,6 @@ public final class DrawingBuilder {
     }
 
     public Drawing drawing(double width, double height) {
-        return new Drawing(width, height, List.copyOf(shapes), List.copyOf(facts));
+        return new Drawing(width, height, List.copyOf(shapes), List.copyOf(elements));
     }
 }

@@ -66,7 +66,7 @@ public final class DrawingView extends Region {
     private RecordHighlight highlight = RecordHighlight.NONE;
     private List<Subject> pointedOut = List.of();
     private Consumer<Subject> onPick = subject -> {};
-    private @Nullable String focusedFact;
+    private @Nullable String focusedElement;
     private @Nullable DrawnElement hovered;
     private @Nullable Point2D grip;
     private boolean dragged;
@@ -102,7 +102,7 @@ public final class DrawingView extends Region {
     /// Shows the drawings of another source.
     public void setSource(DrawingSource source) {
         this.source = source;
-        focusedFact = null;
+        focusedElement = null;
         scrollY = 0;
         setAccessibleText(source.describe(snapshot));
         redraw();
@@ -189,8 +189,8 @@ public final class DrawingView extends Region {
     }
 
     /// The centre of an element in this node's coordinates, for tests that click it.
-    public @Nullable Point2D centreOf(String factId) {
-        DrawnElement element = drawing.fact(factId);
+    public @Nullable Point2D centreOf(String elementId) {
+        DrawnElement element = drawing.element(elementId);
         return element == null
                 ? null
                 : new Point2D(element.bounds().centreX(), element.bounds().centreY() - scrollY);
@@ -207,7 +207,7 @@ public final class DrawingView extends Region {
         drawing = source.draw(moment(width, height), measure);
         scrollY = Math.clamp(scrollY, 0, Math.max(0, drawing.height() - height));
         canvas.show(before, drawing, look(width, height));
-        if (getAccessibleText() == null || focusedFact == null) {
+        if (getAccessibleText() == null || focusedElement == null) {
             setAccessibleText(source.describe(snapshot));
         }
     }
@@ -228,7 +228,7 @@ public final class DrawingView extends Region {
 
     private DrawingCanvas.Look look(double width, double height) {
         DrawnElement element =
-                focusedFact == null || !isFocused() ? null : drawing.fact(focusedFact);
+                focusedElement == null || !isFocused() ? null : drawing.element(focusedElement);
         Box focus = element == null ? null : element.bounds();
         return new DrawingCanvas.Look(
                 theme, width, height, resolution, scrollY, drawing.height(), focus);
@@ -354,8 +354,8 @@ public final class DrawingView extends Region {
             if (walk(step)) {
                 event.consume();
             }
-        } else if (code == KeyCode.ENTER && focusedFact != null) {
-            press(drawing.fact(focusedFact));
+        } else if (code == KeyCode.ENTER && focusedElement != null) {
+            press(drawing.element(focusedElement));
             event.consume();
         } else if (code == KeyCode.ESCAPE && selection.get() != null) {
             selection.set(null);
@@ -391,21 +391,21 @@ public final class DrawingView extends Region {
     ///
     /// @return whether there was one; past the ends the window's next node gets the focus
     private boolean walk(int step) {
-        List<DrawnElement> stops = drawing.facts().stream().filter(DrawingView::isStop).toList();
+        List<DrawnElement> stops = drawing.elements().stream().filter(DrawingView::isStop).toList();
         int at = -1;
         for (int i = 0; i < stops.size(); i++) {
-            if (stops.get(i).id().equals(focusedFact)) {
+            if (stops.get(i).id().equals(focusedElement)) {
                 at = i;
             }
         }
         int next = at < 0 ? (step > 0 ? 0 : stops.size() - 1) : at + step;
         if (next < 0 || next >= stops.size()) {
-            focusedFact = null;
+            focusedElement = null;
             redraw();
             return false;
         }
         DrawnElement element = stops.get(next);
-        focusedFact = element.id();
+        focusedElement = element.id();
         setAccessibleText(element.tip());
         reveal(element.bounds());
         redraw();

@@ -60,7 +60,7 @@ public final class DatedStage implements DrawingSource {
         Drawing above = stage.draw(above(input, top), measure);
         DrawingBuilder drawing = new DrawingBuilder(measure);
         above.shapes().forEach(drawing::add);
-        above.facts().forEach(drawing::add);
+        above.elements().forEach(drawing::add);
         line(input, new Box(0, top, input.width(), LINE_HEIGHT), drawing);
         return drawing.drawing(input.width(), input.height());
     }

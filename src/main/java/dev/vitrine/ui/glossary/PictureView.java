@@ -74,7 +74,7 @@ final class PictureView extends Region {
 
     /// The elements that the picture consists of.
     List<DrawnElement> shown() {
-        return stage.drawing().facts().stream()
+        return stage.drawing().elements().stream()
                 .filter(element -> picture.elements().contains(element.id()))
                 .toList();
     }

@@ -212,7 +212,7 @@ final class CardHeader {
         Shape.Dot light = name.light();
         Box box = new Box(light.x() - SIGN / 2, light.y() - SIGN / 2, SIGN, SIGN);
         drawing.add(new Shape.Icon(glyph, box, Tint.of(Ink.WARNING_TEXT)));
-        fact(prefix, state, state, box);
+        element(prefix, state, state, box);
     }
 
     /// Whether a badge fits, on this line or the next.
@@ -267,7 +267,7 @@ final class CardHeader {
                         fill,
                         edge,
                         Shape.Dash.SOLID);
-        fact(prefix, text, state, box);
+        element(prefix, text, state, box);
         x = box.right() + GAP;
     }
 
@@ -323,7 +323,7 @@ final class CardHeader {
             Box box = new Box(Math.round(x), y - BADGE_HEIGHT / 2, ALERT_BADGE, BADGE_HEIGHT);
             drawing.add(new Shape.Plate(box, 5, null, edge, 1, Shape.Dash.SOLID));
             drawing.add(new Shape.Icon(Shape.Glyph.ALERT, box, Tint.of(Ink.WARNING_TEXT)));
-            fact("faults-", faults.text(), faults.text(), box);
+            element("faults-", faults.text(), faults.text(), box);
             x = box.right() + GAP;
         } else {
             return false;
@@ -366,7 +366,7 @@ final class CardHeader {
             double wordX = box.x() + 7 + SIGN;
             drawing.label(wordX, y, say("FENCED"), TextStyle.SMALL_STRONG, Ink.WARNING_TEXT, on);
         }
-        fact("fenced-", "FENCED", "FENCED", box);
+        element("fenced-", "FENCED", "FENCED", box);
         x = box.right() + GAP;
     }
 
@@ -378,11 +378,11 @@ final class CardHeader {
         Ink ink = node.isUp() ? Ink.MUTED : Ink.DEAD_TEXT;
         Tint edge = Tint.of(node.isUp() ? Ink.CARD_BORDER : Ink.DEAD_BORDER);
         Box box = drawing.badge(x, y, BADGE_HEIGHT, text, style, ink, on, edge, Shape.Dash.SOLID);
-        fact(what + "-", text, what, box);
+        element(what + "-", text, what, box);
         x = box.right() + GAP;
     }
 
-    private void fact(String prefix, String text, String state, Box box) {
+    private void element(String prefix, String text, String state, Box box) {
         drawing.add(
                 new DrawnElement(
                         prefix + node.id(),

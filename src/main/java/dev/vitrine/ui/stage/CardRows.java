@@ -158,7 +158,7 @@ final class CardRows {
         }
         Signs signs = new Signs();
         // The cells of records have elements of their own, which lie on top of the row's.
-        int below = drawing.elements();
+        int below = drawing.elementCount();
         if (isOfRecords()) {
             Box extent = records.draw(node, partition, role, band, on, signs);
             Ink hue = Ink.hue(content.hue(id));
@@ -174,7 +174,7 @@ final class CardRows {
         drawing.add(
                 below,
                 new DrawnElement(
-                        ReplicaShape.factId(node, partition),
+                        ReplicaShape.elementId(node, partition),
                         DrawnElement.Role.REPLICA,
                         id + " " + signs,
                         role.name(),

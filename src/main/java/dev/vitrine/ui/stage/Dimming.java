@@ -42,10 +42,10 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
     }
 
     /// @param pointedOut the elements of [Rings]
-    /// @param facts all elements of the cards
+    /// @param elements all those of the cards
     static Dimming of(
             List<DrawnElement> pointedOut,
-            List<DrawnElement> facts,
+            List<DrawnElement> elements,
             StageContent content,
             StageGeometry geometry) {
         List<Box> bright = new ArrayList<>();
@@ -68,7 +68,7 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
             bright.add(box);
         }
         if (!bright.isEmpty()) {
-            facts.stream().filter(Pulsing::isOfTurn).map(DrawnElement::bounds).forEach(bright::add);
+            elements.stream().filter(Pulsing::isOfTurn).map(DrawnElement::bounds).forEach(bright::add);
         }
         return new Dimming(bright, grounds);
     }

@@ -95,7 +95,7 @@ record MemberCard(MemberView member, Box box, List<List<TopicPartition>> lines, 
                 || highlight.has(new Subject.OfClient(member.clientId()));
     }
 
-    private void fact(DrawingBuilder drawing, GroupView group) {
+    private void element(DrawingBuilder drawing, GroupView group) {
         drawing.add(
                 new DrawnElement(
                         "member-" + member.memberId(),
@@ -115,7 +115,7 @@ record MemberCard(MemberView member, Box box, List<List<TopicPartition>> lines, 
             ground = Tint.mix(Ink.ACCENT, 0.14, Ink.PANEL);
             drawing.add(new Shape.Plate(box, 6, ground, null, 0, Shape.Dash.SOLID));
         }
-        fact(drawing, group);
+        element(drawing, group);
         double y = box.centreY();
         StaleBadge stale = stale(content);
         double room = box.width() - 5 - (stale == null ? 0 : stale.width(drawing));
@@ -150,7 +150,7 @@ record MemberCard(MemberView member, Box box, List<List<TopicPartition>> lines, 
         Tint ground = Tint.of(Ink.CARD);
         Tint edge = Tint.of(selected ? Ink.ACCENT : Ink.CARD_BORDER);
         drawing.add(new Shape.Plate(box, RADIUS, ground, edge, selected ? 2 : 1, Shape.Dash.SOLID));
-        fact(drawing, group);
+        element(drawing, group);
         double x = box.x() + 10;
         ClientView client = content.snapshot().client(member.clientId());
         boolean outside = client != null && !client.inApp();

@@ -31,10 +31,10 @@ final class Pulsing {
 
     private Pulsing() {}
 
-    /// @param facts all elements of the drawing
-    static void draw(DrawingBuilder drawing, List<DrawnElement> facts, DrawingInput input) {
+    /// @param elements all those of the drawing
+    static void draw(DrawingBuilder drawing, List<DrawnElement> elements, DrawingInput input) {
         double strength = strength(input);
-        for (DrawnElement element : facts) {
+        for (DrawnElement element : elements) {
             if (isOfTurn(element)) {
                 Ink ink = element.value() == Effect.STOPS ? Ink.DANGER : Ink.ACCENT;
                 ring(drawing, element.bounds(), 0, INNER, ink, 0.2 + 0.15 * strength);

@@ -161,7 +161,7 @@ final class RecordCells {
         }
         highlight(lane, offset, box, state);
         offset(lane, offset);
-        fact(lane, "cell", offset, row, state, box);
+        element(lane, "cell", offset, row, state, box);
     }
 
     /// A tombstone has a round top and stands on the ground.
@@ -284,7 +284,7 @@ final class RecordCells {
                 lane.on());
     }
 
-    private void fact(
+    private void element(
             RecordLane lane,
             String what,
             long offset,
@@ -335,7 +335,7 @@ final class RecordCells {
             Box box = new Box(cell.x() + EDGE, cell.y() + DROP, cell.width(), cell.height());
             struckOut(lane, box, row, state);
             highlight(lane, offset, box, state);
-            fact(lane, "cut", offset, row, state, box);
+            element(lane, "cut", offset, row, state, box);
         }
         if (first < end) {
             countTruncated(lane, deleted, lane.x(first) + EDGE);

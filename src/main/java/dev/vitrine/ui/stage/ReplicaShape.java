@@ -28,7 +28,7 @@ record ReplicaShape(String id, Box box, Shape.Look look, Tint tint, Tint on, Str
             Box box,
             Ink hue,
             Tint on) {
-        String id = factId(node, partition);
+        String id = elementId(node, partition);
         ReplicaRole role = StageContent.role(node, partition);
         if (role == ReplicaRole.GONE) {
             Tint tint = Tint.mix(Ink.DEAD_TEXT, DEAD_SHARE, on);
@@ -60,7 +60,7 @@ record ReplicaShape(String id, Box box, Shape.Look look, Tint tint, Tint on, Str
         };
     }
 
-    static String factId(NodeView node, PartitionView partition) {
+    static String elementId(NodeView node, PartitionView partition) {
         return "replica-" + partition.id() + "@" + node.id();
     }
 

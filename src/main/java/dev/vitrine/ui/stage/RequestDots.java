@@ -104,7 +104,7 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
         double y = each.wire().yAt(along);
         Tint halo = highlight.is(message) ? Tint.of(Ink.ACCENT) : Tint.mix(ink, 0.28, Ink.STAGE);
         drawing.add(new Shape.Dot(x, y, DOT, Tint.of(ink), halo, HALO));
-        fact(drawing, message, x, y);
+        element(drawing, message, x, y);
     }
 
     /// The colour of its partition; grey for none or several.
@@ -118,10 +118,10 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
         Ink ink = ink(message);
         double x = wire.x2() - 9;
         drawing.add(new Shape.Ring(x, wire.y2(), DOT, 1.6, Tint.of(ink), Tint.of(Ink.STAGE)));
-        fact(drawing, message, x, wire.y2());
+        element(drawing, message, x, wire.y2());
     }
 
-    private static void fact(DrawingBuilder drawing, Message message, double x, double y) {
+    private static void element(DrawingBuilder drawing, Message message, double x, double y) {
         String outcome =
                 switch (message.outcome()) {
                     case WAITING -> say("waiting at broker %s", message.to());

@@ -25,17 +25,17 @@ final class Rings {
 
     private Rings() {}
 
-    /// @param facts all elements of the drawing
-    static void draw(DrawingBuilder drawing, List<DrawnElement> facts, List<Subject> pointedOut) {
+    /// @param elements all those of the drawing
+    static void draw(DrawingBuilder drawing, List<DrawnElement> elements, List<Subject> pointedOut) {
         for (Subject thing : pointedOut) {
-            parts(thing, facts).forEach((id, parts) -> ring(drawing, id, parts));
+            parts(thing, elements).forEach((id, parts) -> ring(drawing, id, parts));
         }
     }
 
     /// The elements that share a ring, by the ring's id.
-    private static Map<String, List<DrawnElement>> parts(Subject thing, List<DrawnElement> facts) {
+    private static Map<String, List<DrawnElement>> parts(Subject thing, List<DrawnElement> elements) {
         Map<String, List<DrawnElement>> parts = new LinkedHashMap<>();
-        for (DrawnElement element : facts) {
+        for (DrawnElement element : elements) {
             if (isThing(element) && thing.equals(element.subject())) {
                 parts.put("ring-" + element.id(), List.of(element));
             } else if (element.role() == DrawnElement.Role.REPLICA

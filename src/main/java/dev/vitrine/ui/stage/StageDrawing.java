@@ -115,17 +115,17 @@ record StageDrawing(
         }
         Drawing onTop = standing.drawing(input.width(), geometry.height());
         DrawingBuilder pointing = new DrawingBuilder(measure);
-        Rings.draw(pointing, above.facts(), pointedOut(input));
+        Rings.draw(pointing, above.elements(), pointedOut(input));
         Drawing rings = pointing.drawing(input.width(), geometry.height());
         DrawingBuilder pulsing = new DrawingBuilder(measure);
-        Pulsing.draw(pulsing, above.facts(), input);
+        Pulsing.draw(pulsing, above.elements(), input);
         Drawing halos = pulsing.drawing(input.width(), geometry.height());
         StageContent content = recordDots.content();
         boolean isLesson = content.options().isLesson();
         List<Shape> shapes =
                 isLesson
                         ? joined(
-                                Dimming.of(rings.facts(), above.facts(), content, geometry)
+                                Dimming.of(rings.elements(), above.elements(), content, geometry)
                                         .apply(List.of(below, above)),
                                 between.shapes(),
                                 onTop.shapes(),
@@ -143,11 +143,11 @@ record StageDrawing(
                         shapes,
                         // Rings come first, so that the mouse still reaches what they surround.
                         joined(
-                                rings.facts(),
-                                below.facts(),
-                                between.facts(),
-                                above.facts(),
-                                onTop.facts()));
+                                rings.elements(),
+                                below.elements(),
+                                between.elements(),
+                                above.elements(),
+                                onTop.elements()));
         return new StageDrawing(
                 whole, below, above, dots, recordDots, heldFrames, replicaShapes, names, geometry);
     }

@@ -53,7 +53,7 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
                 there.drawing().width(),
                 there.drawing().height(),
                 List.copyOf(shapes),
-                facts(here.drawing(), there.drawing(), moved));
+                elements(here.drawing(), there.drawing(), moved));
     }
 
     /// Slow at both ends.
@@ -144,10 +144,10 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
         return new Shape.Cells(box, box.width(), 1, replicaShape.look(), tint, replicaShape.on());
     }
 
-    private static List<DrawnElement> facts(Drawing here, Drawing there, double moved) {
+    private static List<DrawnElement> elements(Drawing here, Drawing there, double moved) {
         Map<String, DrawnElement> before = new HashMap<>();
-        here.facts().forEach(element -> before.put(element.id(), element));
-        return there.facts().stream()
+        here.elements().forEach(element -> before.put(element.id(), element));
+        return there.elements().stream()
                 .map(element -> {
                     DrawnElement was = before.get(element.id());
                     return was == null

@@ -80,12 +80,12 @@ public final class TextCanvas {
         }
     }
 
-    public void fact(
+    public void element(
             String id, DrawnElement.Role role, String text, String state, String tip, Box box) {
         drawing.add(new DrawnElement(id, role, text, state, tip, box));
     }
 
-    public void fact(
+    public void element(
             String id,
             DrawnElement.Role role,
             String text,

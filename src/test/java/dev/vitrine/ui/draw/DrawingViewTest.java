@@ -104,8 +104,8 @@ class DrawingViewTest {
         assertThat(steps).containsExactly(1.0, -1.0);
     }
 
-    private static void click(DrawingView view, String factId) {
-        Point2D at = Objects.requireNonNull(view.centreOf(factId), factId);
+    private static void click(DrawingView view, String elementId) {
+        Point2D at = Objects.requireNonNull(view.centreOf(elementId), elementId);
         view.fireEvent(
                 new MouseEvent(
                         MouseEvent.MOUSE_CLICKED,
@@ -165,7 +165,7 @@ class DrawingViewTest {
         threeNodes();
         Fx.on(() -> {
             DrawingView view = view();
-            int stops = view.drawing().facts().size();
+            int stops = view.drawing().elements().size();
             for (int i = 0; i < stops; i++) {
                 press(view, KeyCode.TAB);
                 press(view, KeyCode.ENTER);
@@ -199,13 +199,13 @@ class DrawingViewTest {
         Fx.on(() -> {
             DrawingView view = view();
             assertThat(messages(view)).isEqualTo(7);
-            assertThat(view.drawing().fact("sampled")).isNull();
+            assertThat(view.drawing().element("sampled")).isNull();
             for (int i = 7; i < 40; i++) {
                 request(i);
             }
             view.show(projector.snapshot(), now);
             assertThat(messages(view)).isBetween(1L, 7L);
-            assertThat(view.drawing().fact("sampled")).isNotNull();
+            assertThat(view.drawing().element("sampled")).isNotNull();
             return null;
         });
     }
@@ -228,7 +228,7 @@ class DrawingViewTest {
     }
 
     private static long messages(DrawingView view) {
-        return view.drawing().facts().stream()
+        return view.drawing().elements().stream()
                 .filter(element -> element.role() == DrawnElement.Role.MESSAGE)
                 .count();
     }

@@ -74,7 +74,7 @@ final class ClassroomStageTest {
                                                 ? row((long) values[1], key, content)
                                                 : method.invoke(RecordContents.NONE, values)));
         Drawing drawing = draw(440);
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(each -> each.id().startsWith("cell-"))
                 .map(cell -> label(drawing, cell.bounds()))
                 .toList();
@@ -141,7 +141,7 @@ final class ClassroomStageTest {
             script.emit(new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), name, Reason.NONE));
         }
         Drawing drawing = draw(240, new Subject.OfPartition("orders", 0));
-        assertThat(drawing.facts())
+        assertThat(drawing.elements())
                 .extracting(DrawnElement::id)
                 .contains("client-lorry", "client-press");
     }
@@ -166,7 +166,7 @@ final class ClassroomStageTest {
     @Test
     void framesThatOnlyWaitForTheStudentHaveNoSign() {
         parkAFetchWhileTimeStandsStill();
-        assertThat(draw(440).facts())
+        assertThat(draw(440).elements())
                 .extracting(DrawnElement::id)
                 .noneMatch(id -> id.startsWith("frame"));
     }
@@ -178,7 +178,7 @@ final class ClassroomStageTest {
                 new StageOptions(
                         true, EnumSet.allOf(Term.class), List.of(), PanelTexts.ENGLISH, holds));
         parkAFetchWhileTimeStandsStill();
-        assertThat(draw(440).facts())
+        assertThat(draw(440).elements())
                 .extracting(DrawnElement::text)
                 .contains("1 waiting in the network");
     }

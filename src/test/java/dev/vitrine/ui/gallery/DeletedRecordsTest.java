@@ -73,26 +73,26 @@ final class DeletedRecordsTest {
     }
 
     private static List<DrawnElement> marks(Drawing drawing) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(each -> each.role() == DrawnElement.Role.RECORD)
                 .filter(each -> List.of("LOST", "TRUNCATED").contains(each.state()))
                 .toList();
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     @Test
     void deletedRecordsLieBesideThoseThatHaveTheirOffsetsNow() {
         replaceFiveRecords();
         Drawing drawing = draw(ZoomLevel.RECORDS);
-        Box last = fact(drawing, "cell-orders-0@3-14").bounds();
+        Box last = element(drawing, "cell-orders-0@3-14").bounds();
         assertThat(marks(drawing))
                 .hasSize(5)
                 .allMatch(mark -> mark.state().equals("TRUNCATED"))
                 .allMatch(mark -> mark.bounds().x() > last.right());
-        assertThat(fact(drawing, "deleted-orders-0@3").text()).isEqualTo("5 deleted");
+        assertThat(element(drawing, "deleted-orders-0@3").text()).isEqualTo("5 deleted");
     }
 
     @Test
@@ -107,8 +107,8 @@ final class DeletedRecordsTest {
                         "cut-orders-0@1-17 LOST",
                         "cut-orders-0@1-18 LOST",
                         "cut-orders-0@1-19 LOST");
-        assertThat(fact(drawing, "deleted-orders-0@1").text()).isEqualTo("5 lost");
-        assertThat(fact(drawing, "client-kiosk").tip()).contains("5 stored", "5 lost");
+        assertThat(element(drawing, "deleted-orders-0@1").text()).isEqualTo("5 lost");
+        assertThat(element(drawing, "client-kiosk").tip()).contains("5 stored", "5 lost");
     }
 
     @Test
@@ -117,7 +117,7 @@ final class DeletedRecordsTest {
         loseFiveRecords();
         List.of(3, 1, 2).forEach(node -> script.append(node, "orders", 0, 15, 22, 2));
         Drawing drawing = draw(ZoomLevel.RECORDS);
-        Box last = fact(drawing, "cell-orders-0@1-22").bounds();
+        Box last = element(drawing, "cell-orders-0@1-22").bounds();
         assertThat(marks(drawing)).hasSize(5).allMatch(mark -> mark.bounds().x() > last.right());
     }
 

@@ -77,7 +77,7 @@ class ExhibitsDataTest {
 
     private static List<String> lines(Drawing drawing) {
         List<String> lines = new ArrayList<>();
-        for (DrawnElement each : drawing.facts()) {
+        for (DrawnElement each : drawing.elements()) {
             lines.add(
                     line(
                             each.role() + " " + each.id() + " " + each.state(),

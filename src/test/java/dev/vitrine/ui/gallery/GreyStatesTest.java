@@ -106,7 +106,7 @@ class GreyStatesTest {
 
         Box replica(int hue, int node) {
             String id = "replica-t" + hue + "-0@" + node;
-            return Objects.requireNonNull(drawing.fact(id), id).bounds();
+            return Objects.requireNonNull(drawing.element(id), id).bounds();
         }
 
         /// The first shape of a kind in a row.

@@ -69,8 +69,8 @@ class LagWithoutACommitTest {
                         new FontMeasure()));
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     private String inspected() {
@@ -101,10 +101,10 @@ class LagWithoutACommitTest {
     @Test
     void nothingCommittedIsSaidEverywhere() {
         Drawing stage = draw(new StageLayout());
-        assertThat(fact(stage, "group-billing").tip()).endsWith("lag –, no offset committed yet");
-        assertThat(fact(stage, "member-" + MEMBER.memberId()).tip())
+        assertThat(element(stage, "group-billing").tip()).endsWith("lag –, no offset committed yet");
+        assertThat(element(stage, "member-" + MEMBER.memberId()).tip())
                 .endsWith("lag –, no offset committed yet");
-        assertThat(fact(stage, "chip-billing-orders-0").tip())
+        assertThat(element(stage, "chip-billing-orders-0").tip())
                 .isEqualTo(
                         "orders-0: no offset committed yet, high watermark "
                                 + NumberFormats.grouped(RECORDS));
@@ -113,7 +113,7 @@ class LagWithoutACommitTest {
                 .contains("–", "no offset committed yet");
         assertThat(inspected()).isEqualTo("– | no offset committed yet");
         Drawing groups = draw(new GroupsView(() -> ClusterScript.START_MS));
-        assertThat(fact(groups, "groups-lag-orders-0").state()).isEqualTo("–");
+        assertThat(element(groups, "groups-lag-orders-0").state()).isEqualTo("–");
         assertThat(groups.labels())
                 .extracting(Shape.Label::text)
                 .contains("no offset committed yet");
@@ -132,7 +132,7 @@ class LagWithoutACommitTest {
 
         script.grow("orders", 1, 5);
         assertThat(inspected()).isEqualTo("12+ | no offset committed for 1 partition");
-        assertThat(fact(draw(new StageLayout()), "group-billing").tip())
+        assertThat(element(draw(new StageLayout()), "group-billing").tip())
                 .endsWith("lag 12+, no offset committed for 1 partition");
 
         script.commit("billing", ORDERS_1, 5);

@@ -60,7 +60,7 @@ class LanguageOfViewsTest {
         Drawing drawing = Fx.on(() -> view.draw(input, new FontMeasure()));
         return Stream.concat(
                         drawing.labels().stream().map(Shape.Label::text),
-                        drawing.facts().stream().map(DrawnElement::tip))
+                        drawing.elements().stream().map(DrawnElement::tip))
                 .toList();
     }
 }

@@ -54,7 +54,7 @@ final class LayoutFaults {
     private LayoutFaults(Drawing drawing, double width, double height) {
         shapes = flat(drawing.shapes());
         opaque.addAll(drawing.shapes());
-        elements = drawing.facts();
+        elements = drawing.elements();
         visible = new Box(0, 0, width, Math.max(height, drawing.height())).inset(-ROUNDING);
     }
 

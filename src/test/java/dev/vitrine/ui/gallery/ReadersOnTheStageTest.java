@@ -76,7 +76,7 @@ class ReadersOnTheStageTest {
 
     /// Whether a wire leaves a broker's card to the right.
     private static boolean isRead(Drawing drawing, int broker) {
-        Box card = Objects.requireNonNull(drawing.fact("broker-" + broker)).bounds();
+        Box card = Objects.requireNonNull(drawing.element("broker-" + broker)).bounds();
         return drawing.shapes().stream()
                 .anyMatch(shape ->
                         shape instanceof Shape.Wire wire
@@ -96,7 +96,7 @@ class ReadersOnTheStageTest {
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
         stage.setContents(new CannedRecords().reads("accounting", "accounting", 3));
 
-        DrawnElement mark = draw(script, stage).fact("reads-payments-0-accounting");
+        DrawnElement mark = draw(script, stage).element("reads-payments-0-accounting");
 
         assertThat(mark.text()).isEqualTo("accounting reads next: 10");
     }
@@ -123,11 +123,11 @@ class ReadersOnTheStageTest {
         HeldExhibits.park(script, 1, 1, connection, HeldExhibits.PRODUCE, 8, 200, -1);
         HeldExhibits.park(script, 2, 1, connection, FETCH, 9, 100, -1);
         Drawing drawing = draw();
-        Box card = Objects.requireNonNull(drawing.fact("broker-1")).bounds();
-        assertThat(Objects.requireNonNull(drawing.fact("frame-1")).bounds().right())
+        Box card = Objects.requireNonNull(drawing.element("broker-1")).bounds();
+        assertThat(Objects.requireNonNull(drawing.element("frame-1")).bounds().right())
                 .as("a Produce, at the left")
                 .isLessThan(card.x());
-        assertThat(Objects.requireNonNull(drawing.fact("frame-2")).bounds().x())
+        assertThat(Objects.requireNonNull(drawing.element("frame-2")).bounds().x())
                 .as("a Fetch, at the right")
                 .isGreaterThan(card.right());
     }
@@ -166,7 +166,7 @@ class ReadersOnTheStageTest {
                         .toList();
         assertThat(wires).hasSizeGreaterThanOrEqualTo(5);
         for (int broker = 1; broker <= 6; broker++) {
-            DrawnElement card = Objects.requireNonNull(drawing.fact("broker-" + broker));
+            DrawnElement card = Objects.requireNonNull(drawing.element("broker-" + broker));
             assertThat(wires).noneMatch(wire -> wire.reaches(card.bounds().inset(WIRE_END)));
         }
     }
@@ -174,7 +174,7 @@ class ReadersOnTheStageTest {
     @Test
     void cardWithNothingButKafkasOwnTopicsHasALineForEachThing() {
         Drawing drawing = draw();
-        Box internal = Objects.requireNonNull(drawing.fact("internal-3")).bounds();
+        Box internal = Objects.requireNonNull(drawing.element("internal-3")).bounds();
 
         assertThat(drawing.labels())
                 .filteredOn(label -> label.text().equals("no partitions yet"))

@@ -26,7 +26,7 @@ class RecordWidthTest {
         stage.setContents(new CannedRecords());
         Drawing drawing = Canned.draw(stage, exhibit, exhibit.width(), exhibit.height());
         String last = "cell-orders-0@1-" + (records - 1);
-        return Objects.requireNonNull(drawing.fact(last), last).bounds().width();
+        return Objects.requireNonNull(drawing.element(last), last).bounds().width();
     }
 
     @Test

@@ -68,7 +68,7 @@ class StageLevelsTest {
 
     private static Map<String, String> replicas(Drawing drawing) {
         Map<String, String> states = new TreeMap<>();
-        drawing.facts().stream()
+        drawing.elements().stream()
                 .filter(element -> element.role() == DrawnElement.Role.REPLICA)
                 .forEach(element -> states.put(element.id(), element.state()));
         return states;
@@ -97,8 +97,8 @@ class StageLevelsTest {
         return states;
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     @Test
@@ -114,13 +114,13 @@ class StageLevelsTest {
     void glyphsDoNotOverlapAndLieOnTheirBrokersCards() {
         Drawing drawing = draw(ZoomLevel.MATRIX, TROUBLE);
         List<DrawnElement> glyphs =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element -> element.role() == DrawnElement.Role.REPLICA)
                         .toList();
         for (int i = 0; i < glyphs.size(); i++) {
             DrawnElement one = glyphs.get(i);
             Box card =
-                    fact(drawing, "broker-" + one.id().substring(one.id().indexOf('@') + 1))
+                    element(drawing, "broker-" + one.id().substring(one.id().indexOf('@') + 1))
                             .bounds();
             assertThat(card.contains(one.bounds().x(), one.bounds().y())).isTrue();
             assertThat(one.bounds().right()).isLessThan(card.right());
@@ -161,7 +161,7 @@ class StageLevelsTest {
             assertThat(healthyRows).isEqualTo(Math.max(0, rows - troubled));
             long hiddenTrouble = troubled - (rows - healthyRows);
             long hiddenHealthy = here.size() - rows - hiddenTrouble;
-            assertThat(fact(drawing, "rest-" + node.id()).text())
+            assertThat(element(drawing, "rest-" + node.id()).text())
                     .isEqualTo(rest(hiddenTrouble, hiddenHealthy));
         }
     }
@@ -184,16 +184,16 @@ class StageLevelsTest {
     @Test
     void theWorstIsNamedOnTheCards() {
         Drawing drawing = draw(ZoomLevel.MATRIX, TROUBLE);
-        assertThat(fact(drawing, "trouble-orders-46@2").state()).isEqualTo("NO_LEADER");
-        assertThat(fact(drawing, "trouble-orders-39@4").state()).isEqualTo("OUT_OF_SYNC");
-        assertThat(drawing.fact("trouble-orders-0@1")).isNull();
+        assertThat(element(drawing, "trouble-orders-46@2").state()).isEqualTo("NO_LEADER");
+        assertThat(element(drawing, "trouble-orders-39@4").state()).isEqualTo("OUT_OF_SYNC");
+        assertThat(drawing.element("trouble-orders-0@1")).isNull();
     }
 
     @ParameterizedTest
     @EnumSource(ZoomLevel.class)
     void aFencedBrokerHasItsLockAtEveryLevel(ZoomLevel level) {
         Drawing drawing = draw(level, TROUBLE);
-        Box badge = fact(drawing, "fenced-9").bounds();
+        Box badge = element(drawing, "fenced-9").bounds();
         assertThat(drawing.shapes())
                 .anySatisfy(shape -> {
                     assertThat(shape).isInstanceOf(Shape.Icon.class);
@@ -207,7 +207,7 @@ class StageLevelsTest {
     void aBrokerIsLaggingWhenItIsUpAndBehindALeader() {
         Drawing drawing = draw(ZoomLevel.MATRIX, TROUBLE);
         List<String> lagging =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .map(DrawnElement::id)
                         .filter(id -> id.startsWith("lagging-"))
                         .toList();
@@ -217,15 +217,15 @@ class StageLevelsTest {
     @Test
     void membersOfGroupsThatDoNotFitAreCounted() {
         Drawing drawing = draw(ZoomLevel.MATRIX, TROUBLE);
-        assertThat(fact(drawing, "members-billing").text()).isEqualTo("8 members");
-        assertThat(fact(drawing, "members-search").text()).isEqualTo("6 members");
-        assertThat(fact(drawing, "members-audit").text()).isEqualTo("4 members");
-        assertThat(fact(drawing, "members-alerts").text()).isEqualTo("2 members");
+        assertThat(element(drawing, "members-billing").text()).isEqualTo("8 members");
+        assertThat(element(drawing, "members-search").text()).isEqualTo("6 members");
+        assertThat(element(drawing, "members-audit").text()).isEqualTo("4 members");
+        assertThat(element(drawing, "members-alerts").text()).isEqualTo("2 members");
         Drawing high =
                 Fx.on(() ->
                         new StageLayout()
                                 .draw(moment(TROUBLE, 1_300, 0, false), new FontMeasure()));
-        assertThat(high.facts())
+        assertThat(high.elements())
                 .filteredOn(element -> element.role() == DrawnElement.Role.MEMBER)
                 .hasSize(20);
     }
@@ -239,7 +239,7 @@ class StageLevelsTest {
 
     private static Map<String, Box> homes(Drawing drawing) {
         Map<String, Box> homes = new LinkedHashMap<>();
-        for (DrawnElement element : drawing.facts()) {
+        for (DrawnElement element : drawing.elements()) {
             if (element.role() == DrawnElement.Role.REPLICA
                     || element.role() == DrawnElement.Role.BROKER) {
                 homes.put(element.id(), element.bounds());
@@ -260,8 +260,8 @@ class StageLevelsTest {
         assertThat(replicas(half).keySet()).isEqualTo(replicas(lanes).keySet());
         homes(half)
                 .forEach((id, box) -> {
-                    Box from = fact(lanes, id).bounds();
-                    Box to = fact(rows, id).bounds();
+                    Box from = element(lanes, id).bounds();
+                    Box to = element(rows, id).bounds();
                     assertThat(box.x()).isCloseTo((from.x() + to.x()) / 2, within());
                     assertThat(box.y()).isCloseTo((from.y() + to.y()) / 2, within());
                     assertThat(box.width()).isCloseTo((from.width() + to.width()) / 2, within());

@@ -55,22 +55,22 @@ class TimelineViewTest {
     }
 
     private static List<DrawnElement> arrows(Drawing drawing) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element -> element.id().startsWith("arrow-"))
                 .toList();
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     @Test
     void everyNodeClientAndGroupHasALifelineWithItsState() {
         Drawing drawing = draw(exhibit("failover"));
-        assertThat(fact(drawing, "line-node-1").state()).isEqualTo("RUNNING");
-        assertThat(fact(drawing, "line-client-checkout").subject())
+        assertThat(element(drawing, "line-node-1").state()).isEqualTo("RUNNING");
+        assertThat(element(drawing, "line-client-checkout").subject())
                 .isEqualTo(new Subject.OfClient("checkout"));
-        assertThat(fact(drawing, "line-group-billing").role()).isEqualTo(DrawnElement.Role.GROUP);
+        assertThat(element(drawing, "line-group-billing").role()).isEqualTo(DrawnElement.Role.GROUP);
         assertThat(drawing.labels())
                 .extracting(Shape.Label::text)
                 .contains(
@@ -101,7 +101,7 @@ class TimelineViewTest {
     void heartbeatsAreCollapsedWithACount() {
         Drawing drawing = draw(exhibit("healthy"));
         List<DrawnElement> beats =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element -> element.state().equals("BEATS"))
                         .toList();
         assertThat(beats).extracting(DrawnElement::text).contains("Fetch ×11");
@@ -114,13 +114,13 @@ class TimelineViewTest {
     void aThousandRequestsASecondAreCountedAndThePictureSaysSo() {
         Drawing drawing = draw(exhibit("crowded"));
         assertThat(arrows(drawing)).isEmpty();
-        assertThat(fact(drawing, "aggregated").text()).startsWith("aggregated: ");
-        assertThat(fact(drawing, "density-1").tip()).contains("with an error");
+        assertThat(element(drawing, "aggregated").text()).startsWith("aggregated: ");
+        assertThat(element(drawing, "density-1").tip()).contains("with an error");
 
         view.filter("produce 2");
         Drawing filtered = draw(exhibit("crowded"));
         assertThat(arrows(filtered)).isNotEmpty().hasSizeLessThanOrEqualTo(200);
-        assertThat(filtered.fact("density-1")).isNull();
+        assertThat(filtered.element("density-1")).isNull();
 
         view.filter("");
         view.errorsOnly(true);
@@ -134,7 +134,7 @@ class TimelineViewTest {
     void tooManyForTheFilterAreSampledAndThePictureSaysSo() {
         view.filter("checkout");
         Drawing drawing = draw(exhibit("crowded"));
-        assertThat(fact(drawing, "aggregated").text()).startsWith("sampled: 1 of ");
+        assertThat(element(drawing, "aggregated").text()).startsWith("sampled: 1 of ");
         assertThat(arrows(drawing)).hasSizeBetween(100, 200);
     }
 
@@ -170,7 +170,7 @@ class TimelineViewTest {
         Exhibit exhibit = exhibit("failover");
         view.show(exhibit.nowMs() - 8_000, exhibit.nowMs());
         Drawing drawing = draw(exhibit);
-        Box axis = fact(drawing, "timeline-axis").bounds();
+        Box axis = element(drawing, "timeline-axis").bounds();
         assertThat(view.pressed(axis.centreX(), axis.bottom() + 1)).isFalse();
         assertThat(view.pressed(axis.x() - 1, axis.centreY())).isFalse();
         assertThat(wentTo).isEmpty();
@@ -183,7 +183,7 @@ class TimelineViewTest {
     }
 
     private static DrawnElement killed(Drawing drawing) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element -> element.tip().contains("broker 1 was killed"))
                 .findFirst()
                 .orElseThrow();

@@ -95,8 +95,8 @@ final class TransactionRecordsTest {
         return Canned.draw(source, exhibit, PAY, 1_400, 800, Theme.DARK);
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     /// The looks of the cells that are as high as those of records.
@@ -114,7 +114,7 @@ final class TransactionRecordsTest {
         Drawing drawing = draw(Fx.on(() -> new LogsView(new Logs(), ZoneOffset.UTC)));
         assertThat(
                         LongStream.range(0, ROWS.size())
-                                .mapToObj(offset -> fact(drawing, "record-" + offset).tip())
+                                .mapToObj(offset -> element(drawing, "record-" + offset).tip())
                                 .map(tip -> tip.lines().findFirst().orElseThrow()))
                 .containsExactly(
                         "Offset 0, aborted",
@@ -123,14 +123,14 @@ final class TransactionRecordsTest {
                         "Offset 3, commit marker",
                         "Offset 4, open",
                         "Offset 5, committed");
-        assertThat(fact(drawing, "cell-1-0").tip()).doesNotContain(" committed");
-        assertThat(fact(drawing, "cell-1-4").tip()).doesNotContain(" committed");
+        assertThat(element(drawing, "cell-1-0").tip()).doesNotContain(" committed");
+        assertThat(element(drawing, "cell-1-4").tip()).doesNotContain(" committed");
     }
 
     @Test
     void inspectorShowsAbortedAndOpenRecords() {
         Drawing drawing = draw(new CompactLogsView(new Logs(), () -> {}));
-        assertThat(looks(drawing, fact(drawing, "log-1")))
+        assertThat(looks(drawing, element(drawing, "log-1")))
                 .contains(Shape.Look.HATCHED, Shape.Look.BARRED);
     }
 
@@ -139,7 +139,7 @@ final class TransactionRecordsTest {
         StageLayout stage = StageLayout.at(ZoomLevel.LANES);
         stage.setContents(new StageRecords(new Logs(), () -> 0));
         Drawing drawing = draw(stage);
-        DrawnElement replica = fact(drawing, "replica-pay-0@1");
+        DrawnElement replica = element(drawing, "replica-pay-0@1");
         assertThat(replica.text()).contains("aborted", "open transaction", "marker");
         assertThat(looks(drawing, replica)).contains(Shape.Look.HATCHED, Shape.Look.BARRED);
     }
@@ -148,7 +148,7 @@ final class TransactionRecordsTest {
     void eachInternalTopicIsCountedUnderItsOwnName() {
         script.topic("__consumer_offsets", List.of(List.of(1), List.of(1)));
         script.topic("__transaction_state", List.of(List.of(1), List.of(1), List.of(1)));
-        assertThat(fact(draw(StageLayout.at(ZoomLevel.LANES)), "internal-1").text())
+        assertThat(element(draw(StageLayout.at(ZoomLevel.LANES)), "internal-1").text())
                 .isEqualTo("__consumer_offsets ×2, __transaction_state ×3 · leads 5");
         script.partition("__consumer_offsets", 0, List.of(1), -1);
         script.partition("__transaction_state", 0, List.of(1), -1);

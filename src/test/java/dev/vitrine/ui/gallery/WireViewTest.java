@@ -28,14 +28,14 @@ class WireViewTest {
     }
 
     private static List<DrawnElement> marked(Drawing drawing, String prefix) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element ->
                         element.id().startsWith(prefix) && element.state().equals("MARKED"))
                 .toList();
     }
 
     private static DrawnElement field(Drawing drawing, String text) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element -> element.text().equals(text) && element.id().startsWith("field-"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(text));
@@ -56,7 +56,7 @@ class WireViewTest {
                 .containsExactly("acks -1");
 
         DrawnElement key =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element -> element.text().equals("63 75 73 74 2d 31 37"))
                         .findFirst()
                         .orElseThrow();
@@ -90,7 +90,7 @@ class WireViewTest {
     }
 
     private static String firstField(Drawing drawing) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element -> element.id().startsWith("field-"))
                 .findFirst()
                 .orElseThrow()
@@ -101,7 +101,7 @@ class WireViewTest {
     void anErrorHasItsNameAndATopicIdItsTopic() {
         Exhibit refused = exhibit("refused");
         Drawing drawing = Canned.draw(refused.source().get(), refused, 1_200, 420);
-        assertThat(Objects.requireNonNull(drawing.fact("wire-head")).state()).isEqualTo("ERROR");
+        assertThat(Objects.requireNonNull(drawing.element("wire-head")).state()).isEqualTo("ERROR");
         assertThat(field(drawing, "errorCode 6").tip()).contains("NOT_LEADER_OR_FOLLOWER");
         assertThat(field(drawing, "topicId \"Hy49TFtqeYgBI0VniavN7w\"").tip()).contains("orders");
     }
@@ -111,7 +111,7 @@ class WireViewTest {
         Exhibit difference = exhibit("difference");
         Drawing drawing = Canned.draw(difference.source().get(), difference, 1_200, 420);
         List<DrawnElement> changes =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element -> element.id().startsWith("difference-"))
                         .toList();
         assertThat(changes).extracting(DrawnElement::state).contains("CHANGED", "REMOVED");
@@ -171,7 +171,7 @@ class WireViewTest {
     }
 
     private static String note(Drawing drawing) {
-        return Objects.requireNonNull(drawing.fact("wire-note")).tip();
+        return Objects.requireNonNull(drawing.element("wire-note")).tip();
     }
 
     @Test
@@ -188,7 +188,7 @@ class WireViewTest {
                         900,
                         400);
         Drawing drawing = Canned.draw(exhibit.source().get(), unselected, 900, 400);
-        assertThat(Objects.requireNonNull(drawing.fact("wire-head")).tip())
+        assertThat(Objects.requireNonNull(drawing.element("wire-head")).tip())
                 .contains("correlation id 42");
     }
 }

@@ -86,8 +86,8 @@ class BrokerCardsTest {
     @MethodSource("places")
     void whatIsBelowTheRowsLiesOverNone(String name, ZoomLevel level, double width, double height) {
         Drawing drawing = draw(name, level, width, height);
-        List<DrawnElement> notes = Stages.facts(drawing, DrawnElement.Role.NOTE);
-        assertThat(meeting(notes, Stages.facts(drawing, DrawnElement.Role.REPLICA))).isEmpty();
+        List<DrawnElement> notes = Stages.elements(drawing, DrawnElement.Role.NOTE);
+        assertThat(meeting(notes, Stages.elements(drawing, DrawnElement.Role.REPLICA))).isEmpty();
     }
 
     /// Who shows racks wants to see them; a port is for whoever types it.
@@ -109,9 +109,9 @@ class BrokerCardsTest {
                                 800);
                 Drawing drawing =
                         Stages.draw(StageLayout.at(ZoomLevel.ROWS), racks, width, 800, null);
-                for (DrawnElement badge : Stages.facts(drawing, DrawnElement.Role.BADGE)) {
+                for (DrawnElement badge : Stages.elements(drawing, DrawnElement.Role.BADGE)) {
                     if (badge.id().startsWith("port-")) {
-                        assertThat(drawing.fact(badge.id().replace("port", "rack")))
+                        assertThat(drawing.element(badge.id().replace("port", "rack")))
                                 .as("the rack beside %s in %s", badge, width)
                                 .isNotNull();
                     }
@@ -125,7 +125,7 @@ class BrokerCardsTest {
     @CsvSource({"rows, 610", "rows, 836", "failed-over, 610", "trouble, 640"})
     void noTwoRowsOfACardHaveTheSameName(String name, double width) {
         Drawing drawing = draw(name, ZoomLevel.ROWS, width, 800);
-        for (DrawnElement replica : Stages.facts(drawing, DrawnElement.Role.REPLICA)) {
+        for (DrawnElement replica : Stages.elements(drawing, DrawnElement.Role.REPLICA)) {
             String partition = replica.text().substring(0, replica.text().indexOf(' '));
             String number = partition.substring(partition.lastIndexOf('-'));
             assertThat(drawing.labels())
@@ -175,7 +175,7 @@ class BrokerCardsTest {
     void theWatermarksNameStandsInsideItsRow() {
         Drawing drawing = Stages.draw("truncated", 836, 600);
         List<Box> rows =
-                Stages.facts(drawing, DrawnElement.Role.REPLICA).stream()
+                Stages.elements(drawing, DrawnElement.Role.REPLICA).stream()
                         .map(DrawnElement::bounds)
                         .toList();
         List<Shape.Label> names =
@@ -195,11 +195,11 @@ class BrokerCardsTest {
     void cardsLieBesideOneAnotherAndHoldWhatIsTheirs(
             String name, ZoomLevel level, double width, double height) {
         Drawing drawing = draw(name, level, width, height);
-        List<DrawnElement> cards = Stages.facts(drawing, DrawnElement.Role.BROKER);
+        List<DrawnElement> cards = Stages.elements(drawing, DrawnElement.Role.BROKER);
         assertThat(meeting(cards, cards)).isEmpty();
         assertThat(cards.getLast().bounds().bottom()).isLessThan(drawing.height());
         List<String> outside = new ArrayList<>();
-        for (DrawnElement element : drawing.facts()) {
+        for (DrawnElement element : drawing.elements()) {
             boolean isPart =
                     element.role() == DrawnElement.Role.REPLICA
                             || element.role() == DrawnElement.Role.BUTTON
@@ -218,8 +218,8 @@ class BrokerCardsTest {
     void badgesLieBesideOneAnotherAndTheButtons(
             String name, ZoomLevel level, double width, double height) {
         Drawing drawing = draw(name, level, width, height);
-        List<DrawnElement> heads = new ArrayList<>(Stages.facts(drawing, DrawnElement.Role.BADGE));
-        heads.addAll(Stages.facts(drawing, DrawnElement.Role.BUTTON));
+        List<DrawnElement> heads = new ArrayList<>(Stages.elements(drawing, DrawnElement.Role.BADGE));
+        heads.addAll(Stages.elements(drawing, DrawnElement.Role.BUTTON));
         assertThat(meeting(heads, heads)).isEmpty();
     }
 
@@ -229,12 +229,12 @@ class BrokerCardsTest {
             String name, ZoomLevel level, double width, double height) {
         Drawing drawing = draw(name, level, width, height);
         Snapshot snapshot = SHOWN.get(name).snapshot();
-        assertThat(drawing.fact("controller-" + snapshot.controller().node())).isNotNull();
+        assertThat(drawing.element("controller-" + snapshot.controller().node())).isNotNull();
         for (NodeView node : snapshot.nodes()) {
-            assertThat(drawing.fact("state-" + node.id()) != null)
+            assertThat(drawing.element("state-" + node.id()) != null)
                     .as("state of %s", node)
                     .isEqualTo(node.state() != Snapshot.NodeState.RUNNING);
-            assertThat(drawing.fact("lagging-" + node.id()) != null)
+            assertThat(drawing.element("lagging-" + node.id()) != null)
                     .as("lagging of %s", node)
                     .isEqualTo(lags(snapshot, node));
         }
@@ -249,7 +249,7 @@ class BrokerCardsTest {
         for (NodeView node : SHOWN.get(name).snapshot().nodes()) {
             long told =
                     Stream.of("wiped-", "disk-full-", "slow-disk-", "clock-", "faults-")
-                            .filter(id -> drawing.fact(id + node.id()) != null)
+                            .filter(id -> drawing.element(id + node.id()) != null)
                             .count();
             assertThat(told > 0)
                     .as("faults of %s", node)

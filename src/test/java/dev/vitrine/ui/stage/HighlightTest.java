@@ -28,7 +28,7 @@ class HighlightTest {
         return Stages.draw(new StageLayout(), exhibit, exhibit.width(), height, selection);
     }
 
-    /// The facts whose place has an edge in the accent.
+    /// The elements whose place has an edge in the accent.
     private static Set<String> lit(Drawing drawing) {
         List<Shape.Plate> edged =
                 drawing.shapes().stream()
@@ -37,7 +37,7 @@ class HighlightTest {
                         .filter(plate -> plate.edge() != null && plate.edge().ink() == Ink.ACCENT)
                         .toList();
         Set<String> lit = new TreeSet<>();
-        for (DrawnElement element : drawing.facts()) {
+        for (DrawnElement element : drawing.elements()) {
             boolean isLit =
                     edged.stream()
                             .anyMatch(plate ->
@@ -111,7 +111,7 @@ class HighlightTest {
     @Test
     void aDotOnItsWayIsTheRequest() {
         Drawing drawing = draw(EVERYDAY, null, EVERYDAY.height());
-        List<DrawnElement> dots = Stages.facts(drawing, DrawnElement.Role.MESSAGE);
+        List<DrawnElement> dots = Stages.elements(drawing, DrawnElement.Role.MESSAGE);
         assertThat(dots).isNotEmpty();
         for (DrawnElement dot : dots) {
             long seq = Long.parseLong(dot.id().substring("message-".length()));

@@ -52,7 +52,7 @@ class LessonClientsTest {
 
     /// The texts on the card of a client or a group.
     private static List<String> texts(Drawing drawing, String id) {
-        Box card = Stages.fact(drawing, id).bounds();
+        Box card = Stages.element(drawing, id).bounds();
         return drawing.labels().stream()
                 .filter(label -> card.contains(label.box()))
                 .map(Shape.Label::text)
@@ -112,7 +112,7 @@ class LessonClientsTest {
                 .contains("REBALANCING", "waits for work");
 
         Drawing few = draw("lesson-group", EnumSet.of(Term.RECORD), List.of());
-        assertThat(few.fact("group-kitchen")).isNull();
+        assertThat(few.element("group-kitchen")).isNull();
         assertThat(texts(few, "client-ann"))
                 .contains("Ann", "has read 6")
                 .doesNotContain("orders-0");
@@ -123,7 +123,7 @@ class LessonClientsTest {
     void eachActionOfTheTurnHasAControlWhereItBelongs() {
         Drawing drawing = draw("lesson-turn");
         List<DrawnElement> controls =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element -> element.id().startsWith("turn-"))
                         .toList();
         assertThat(controls)
@@ -140,10 +140,10 @@ class LessonClientsTest {
                     assertThat(control.bounds().height()).isGreaterThanOrEqualTo(28);
                     assertThat(control.tip()).isNotEmpty();
                 });
-        assertThat(Stages.fact(drawing, "turn-1").action())
+        assertThat(Stages.element(drawing, "turn-1").action())
                 .isEqualTo(new DrawingAction(DrawingAction.Verb.TURN, 1));
-        assertThat(Stages.fact(drawing, "client-kitchen").bounds())
-                .matches(card -> card.contains(Stages.fact(drawing, "turn-1").bounds()));
+        assertThat(Stages.element(drawing, "client-kitchen").bounds())
+                .matches(card -> card.contains(Stages.element(drawing, "turn-1").bounds()));
     }
 
     @Test
@@ -160,7 +160,7 @@ class LessonClientsTest {
                                 new Action.ResumeClient("kitchen"),
                                 new Action.StartConsumer(
                                         ConsumerPlan.of("kitchen", "kitchen", "orders"))));
-        assertThat(Stages.facts(drawing, DrawnElement.Role.BUTTON))
+        assertThat(Stages.elements(drawing, DrawnElement.Role.BUTTON))
                 .filteredOn(element -> element.id().startsWith("turn-"))
                 .extracting(DrawnElement::text)
                 .containsExactly(
@@ -177,9 +177,9 @@ class LessonClientsTest {
                         EnumSet.noneOf(Term.class),
                         List.of(new Action.Send("shop", 5, -1), new Action.StopClient("kitchen")));
         for (String card : List.of("client-shop", "client-kitchen")) {
-            assertThat(Stages.fact(with, card).bounds().y())
+            assertThat(Stages.element(with, card).bounds().y())
                     .as(card)
-                    .isEqualTo(Stages.fact(without, card).bounds().y());
+                    .isEqualTo(Stages.element(without, card).bounds().y());
         }
     }
 
@@ -213,7 +213,7 @@ class LessonClientsTest {
                         english.turn(),
                         new LessonLibrary(Path.of("scenarios"), "de").phrases()));
         Drawing drawing = Stages.draw(stage, exhibit, WIDTH, HEIGHT, null);
-        for (DrawnElement card : Stages.facts(drawing, DrawnElement.Role.CLIENT)) {
+        for (DrawnElement card : Stages.elements(drawing, DrawnElement.Role.CLIENT)) {
             assertThat(texts(drawing, card.id())).noneMatch(text -> text.contains("…"));
         }
         assertThat(texts(drawing, "client-shop")).noneMatch(text -> text.contains("sent"));

@@ -42,7 +42,7 @@ class RecordCellsTest {
     }
 
     private static DrawnElement cell(Drawing drawing, int node, long offset) {
-        return Stages.fact(drawing, "cell-orders-0@" + node + "-" + offset);
+        return Stages.element(drawing, "cell-orders-0@" + node + "-" + offset);
     }
 
     private static List<String> texts(Drawing drawing) {
@@ -66,7 +66,7 @@ class RecordCellsTest {
             assertThat(cell(drawing, 1, offset).bounds().x()).isEqualTo(x);
             assertThat(cell(drawing, 2, offset).bounds().x()).isEqualTo(x);
         }
-        assertThat(drawing.fact("cell-orders-0@1-10")).isNull();
+        assertThat(drawing.element("cell-orders-0@1-10")).isNull();
         assertThat(cell(drawing, 3, 9).state()).isEqualTo("COMMITTED");
         assertThat(cell(drawing, 3, 10).state()).isEqualTo("UNCOMMITTED");
     }
@@ -83,10 +83,10 @@ class RecordCellsTest {
     @Test
     void aLongLogSaysHowManyAreLeftOutAndTheOthersKeepTheirCells() {
         Drawing drawing = draw("lesson-compacted");
-        assertThat(Stages.fact(drawing, "older-orders-2@1").text()).isEqualTo("16 older");
-        assertThat(drawing.fact("cell-orders-2@1-15")).isNull();
-        assertThat(drawing.fact("cell-orders-2@1-16")).isNotNull();
-        assertThat(drawing.fact("older-orders-0@1")).isNull();
+        assertThat(Stages.element(drawing, "older-orders-2@1").text()).isEqualTo("16 older");
+        assertThat(drawing.element("cell-orders-2@1-15")).isNull();
+        assertThat(drawing.element("cell-orders-2@1-16")).isNotNull();
+        assertThat(drawing.element("older-orders-0@1")).isNull();
         for (long offset = 0; offset < 14; offset++) {
             assertThat(cell(drawing, 1, offset)).isNotNull();
         }
@@ -104,24 +104,24 @@ class RecordCellsTest {
     @Test
     void onlyGroupsThatReadEverythingHaveReadAnAbortedRecord() {
         Drawing drawing = draw("lesson-transactions");
-        assertThat(Stages.fact(drawing, "read-orders-0@1-5").tip())
+        assertThat(Stages.element(drawing, "read-orders-0@1-5").tip())
                 .isEqualTo("Read by billing, kitchen");
-        assertThat(Stages.fact(drawing, "read-orders-0@1-7").tip()).isEqualTo("Read by billing");
+        assertThat(Stages.element(drawing, "read-orders-0@1-7").tip()).isEqualTo("Read by billing");
     }
 
     @Test
     void cellsSayWhatReadersDidWithThem() {
         Drawing drawing = draw("lesson-compacted");
-        assertThat(Stages.fact(drawing, "read-orders-0@1-2").state()).isEqualTo("READ_TWICE");
-        assertThat(Stages.fact(drawing, "read-orders-0@1-4").state()).isEqualTo("READ");
-        assertThat(Stages.fact(drawing, "read-orders-0@1-6").state()).isEqualTo("SKIPPED");
-        assertThat(drawing.fact("read-orders-0@1-9")).isNull();
+        assertThat(Stages.element(drawing, "read-orders-0@1-2").state()).isEqualTo("READ_TWICE");
+        assertThat(Stages.element(drawing, "read-orders-0@1-4").state()).isEqualTo("READ");
+        assertThat(Stages.element(drawing, "read-orders-0@1-6").state()).isEqualTo("SKIPPED");
+        assertThat(drawing.element("read-orders-0@1-9")).isNull();
     }
 
     @Test
     void aMarkIsBelowTheRecordThatAGroupReadsNext() {
         Drawing drawing = draw("lesson-first-record");
-        DrawnElement mark = Stages.fact(drawing, "reads-orders-0-kitchen");
+        DrawnElement mark = Stages.element(drawing, "reads-orders-0-kitchen");
         assertThat(mark.text()).isEqualTo("kitchen reads next: 4");
         double sign = mark.bounds().x() + 4;
         assertThat(cell(drawing, 1, 4).bounds().x()).isLessThan(sign);
@@ -131,14 +131,14 @@ class RecordCellsTest {
 
     @Test
     void aCommittedOffsetIsShownOnceItIsExplained() {
-        assertThat(Stages.fact(draw("lesson-two-groups"), "reads-orders-0-kitchen").text())
+        assertThat(Stages.element(draw("lesson-two-groups"), "reads-orders-0-kitchen").text())
                 .isEqualTo("kitchen reads next: 8 · committed 5");
         Set<Term> terms = EnumSet.allOf(Term.class);
         terms.remove(Term.COMMITTED_OFFSET);
         Drawing before = drawWith("lesson-two-groups", new StageOptions(true, terms, List.of()));
-        assertThat(Stages.fact(before, "reads-orders-0-kitchen").text())
+        assertThat(Stages.element(before, "reads-orders-0-kitchen").text())
                 .isEqualTo("kitchen reads next: 8");
-        assertThat(before.fact("committed-orders-0-kitchen")).isNull();
+        assertThat(before.element("committed-orders-0-kitchen")).isNull();
     }
 
     @ParameterizedTest
@@ -153,7 +153,7 @@ class RecordCellsTest {
             assertThat(texts(drawing))
                     .doesNotContain("leader", "follower", "L", "F", "CONTROLLER", ":19091")
                     .noneMatch(text -> text.startsWith("orders-") || text.startsWith("HW"));
-            assertThat(drawing.facts())
+            assertThat(drawing.elements())
                     .noneMatch(element -> element.state().equals("UNCOMMITTED"))
                     .noneMatch(element -> element.id().startsWith("high-watermark"));
         }
@@ -162,7 +162,7 @@ class RecordCellsTest {
     @Test
     void cardsOfALessonHaveOneLargeButton() {
         for (String name : List.of("lesson-your-turn", "lesson-lost")) {
-            List<DrawnElement> buttons = Stages.facts(draw(name), DrawnElement.Role.BUTTON);
+            List<DrawnElement> buttons = Stages.elements(draw(name), DrawnElement.Role.BUTTON);
             assertThat(buttons).hasSize(3);
             for (DrawnElement button : buttons) {
                 assertThat(button.bounds().width()).isGreaterThanOrEqualTo(BUTTON_MIN);
@@ -174,15 +174,15 @@ class RecordCellsTest {
     @Test
     void theButtonOfTheStudentsTurnIsMarkedAndNoOther() {
         Drawing drawing = draw("lesson-your-turn");
-        assertThat(Stages.fact(drawing, "kill-3").value()).isEqualTo(Pulsing.Effect.STOPS);
-        assertThat(Stages.fact(drawing, "kill-1").state()).isEmpty();
+        assertThat(Stages.element(drawing, "kill-3").value()).isEqualTo(Pulsing.Effect.STOPS);
+        assertThat(Stages.element(drawing, "kill-1").state()).isEmpty();
         Action restart = Action.of(new Fault.Restart(3));
         Drawing after =
                 drawWith(
                         "lesson-lost",
                         new StageOptions(true, EnumSet.allOf(Term.class), List.of(restart)));
-        assertThat(Stages.fact(after, "restart-3").value()).isEqualTo(Pulsing.Effect.STARTS);
-        assertThat(after.fact("turn-0")).isNull();
+        assertThat(Stages.element(after, "restart-3").value()).isEqualTo(Pulsing.Effect.STARTS);
+        assertThat(after.element("turn-0")).isNull();
     }
 
     @Test
@@ -193,13 +193,13 @@ class RecordCellsTest {
                         new Action.CreatePartitions("orders", 4, List.of()),
                         new Action.Reassign(new TopicPartition("orders", 0), List.of(1, 2)));
         Drawing drawing = drawWith("lesson-your-turn", new StageOptions(true, Set.of(), turn));
-        DrawnElement partitions = Stages.fact(drawing, "turn-1");
+        DrawnElement partitions = Stages.element(drawing, "turn-1");
         assertThat(partitions.text()).isEqualTo("Give orders 4 partitions");
         assertThat(partitions.action()).isEqualTo(new DrawingAction(DrawingAction.Verb.TURN, 1));
         assertThat(partitions.bounds().height()).isGreaterThanOrEqualTo(BUTTON_MIN);
-        assertThat(Stages.fact(drawing, "turn-2").text())
+        assertThat(Stages.element(drawing, "turn-2").text())
                 .isEqualTo("Move orders-0 to brokers 1, 2");
-        assertThat(drawing.fact("turn-0")).isNull();
+        assertThat(drawing.element("turn-0")).isNull();
     }
 
     @Test
@@ -239,6 +239,6 @@ class RecordCellsTest {
         stage.zoom(1);
         Drawing near = draw(stage, exhibit);
         assertThat(stage.level()).isEqualTo(ZoomLevel.RECORDS);
-        assertThat(Objects.requireNonNull(near.fact("cell-orders-0@3-14")).text()).isEqualTo("Ben");
+        assertThat(Objects.requireNonNull(near.element("cell-orders-0@3-14")).text()).isEqualTo("Ben");
     }
 }

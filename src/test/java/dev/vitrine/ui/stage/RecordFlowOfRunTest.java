@@ -124,7 +124,7 @@ final class RecordFlowOfRunTest {
     private void look(long frameMs, Snapshot now, Drawing drawing) {
         Set<String> moving = new HashSet<>();
         Map<String, String> cells = new HashMap<>();
-        for (DrawnElement element : drawing.facts()) {
+        for (DrawnElement element : drawing.elements()) {
             Matcher way = WAY.matcher(element.id());
             Matcher cell = CELL.matcher(element.id());
             if (element.role() == Role.MESSAGE && way.matches()) {
@@ -154,7 +154,7 @@ final class RecordFlowOfRunTest {
             }
         }
         now.partitions().forEach(partition -> committed(frameMs, partition, cells));
-        drawing.facts().stream()
+        drawing.elements().stream()
                 .filter(element -> element.role() == Role.CLIENT)
                 .forEach(client -> count(frameMs, client));
     }

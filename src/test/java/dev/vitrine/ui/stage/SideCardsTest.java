@@ -21,7 +21,7 @@ class SideCardsTest {
 
     private static List<String> texts(Drawing drawing) {
         List<Box> cards =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element ->
                                 element.role() == DrawnElement.Role.CLIENT
                                         || element.role() == DrawnElement.Role.GROUP)

@@ -44,7 +44,7 @@ class StageRateTest {
     }
 
     private static Map<String, Box> requests(Drawing drawing) {
-        return Stages.facts(drawing, DrawnElement.Role.MESSAGE).stream()
+        return Stages.elements(drawing, DrawnElement.Role.MESSAGE).stream()
                 .collect(Collectors.toMap(DrawnElement::id, DrawnElement::bounds));
     }
 
@@ -63,8 +63,8 @@ class StageRateTest {
     @Test
     void whatIsReadWaitsForItsTimeAndNoLonger() {
         draw(HEALTHY, 0, 1_000);
-        assertThat(Stages.fact(draw(KILLED, 0, 1_039), "broker-2").state()).isEqualTo("RUNNING");
-        assertThat(Stages.fact(draw(KILLED, 0, 1_040), "broker-2").state()).isEqualTo("KILLED");
+        assertThat(Stages.element(draw(KILLED, 0, 1_039), "broker-2").state()).isEqualTo("RUNNING");
+        assertThat(Stages.element(draw(KILLED, 0, 1_040), "broker-2").state()).isEqualTo("KILLED");
     }
 
     @Test

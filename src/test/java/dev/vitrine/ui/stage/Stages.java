@@ -67,11 +67,11 @@ final class Stages {
         return draw(new StageLayout(), exhibit(name), width, height, null);
     }
 
-    static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
-    static List<DrawnElement> facts(Drawing drawing, DrawnElement.Role role) {
-        return drawing.facts().stream().filter(element -> element.role() == role).toList();
+    static List<DrawnElement> elements(Drawing drawing, DrawnElement.Role role) {
+        return drawing.elements().stream().filter(element -> element.role() == role).toList();
     }
 }

@@ -38,31 +38,31 @@ class StaleBadgeTest {
                                 new FontMeasure()));
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     @Test
     void whoTakesTheWrongBrokerForLeaderIsStaleSinceTheyParted() {
-        DrawnElement badge = fact(draw("stale-producer", 0), "stale-checkout");
+        DrawnElement badge = element(draw("stale-producer", 0), "stale-checkout");
         assertThat(badge.state()).isEqualTo("STALE");
         assertThat(badge.tip())
                 .isEqualTo("thinks the leader of orders-0 is 1, but it is 2 (for 1.2 s)");
-        assertThat(fact(draw("stale-producer", 0), "stale-billing-1").state()).isEqualTo("STALE");
+        assertThat(element(draw("stale-producer", 0), "stale-billing-1").state()).isEqualTo("STALE");
     }
 
     @Test
     void whoHasHeardWasStaleForAWhileAndThenNoMore() {
-        DrawnElement badge = fact(draw("was-stale", 0), "stale-checkout");
+        DrawnElement badge = element(draw("was-stale", 0), "stale-checkout");
         assertThat(badge.state()).isEqualTo("WAS_STALE");
         assertThat(badge.tip())
                 .isEqualTo("thought the leader of orders-0 was 1, but it was 2 (for 1.2 s)");
-        assertThat(draw("was-stale", StaleBadge.OVER_SHOWN_MS).fact("stale-checkout")).isNull();
+        assertThat(draw("was-stale", StaleBadge.OVER_SHOWN_MS).element("stale-checkout")).isNull();
     }
 
     @Test
     void whoIsRightHasNoBadge() {
-        assertThat(draw("healthy", 0).facts())
+        assertThat(draw("healthy", 0).elements())
                 .noneMatch(element -> element.id().startsWith("stale-"));
     }
 }

@@ -71,7 +71,7 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         }
         endLabels(canvas, ends, axis, plot);
         readings(canvas, axis, plot);
-        pinFacts(canvas, axis, plot);
+        pinElements(canvas, axis, plot);
     }
 
     private double most(List<Second> data) {
@@ -217,7 +217,7 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
             double x = axis.x((double) column.getFirst().startMs(), plot);
             double right = axis.x((double) column.getLast().startMs() + span, plot);
             Box box = new Box(x, plot.y(), right - x, plot.height());
-            canvas.fact(
+            canvas.element(
                     "reading-" + id + "-" + column.getFirst().startMs(),
                     DrawnElement.Role.READING,
                     "",
@@ -247,7 +247,7 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         return tip.toString();
     }
 
-    private void pinFacts(TextCanvas canvas, Axis axis, Box plot) {
+    private void pinElements(TextCanvas canvas, Axis axis, Box plot) {
         for (Pin pin : axis.pins) {
             String ago = NumberFormats.duration(axis.toMs - pin.atMs);
             String tip = say("%s\n%s ago. Click to see why.", pin.text, ago);

@@ -125,7 +125,7 @@ public final class ChecksView implements View {
                 TextStyle.SMALL,
                 Ink.MUTED,
                 TextCanvas.GROUND);
-        canvas.fact(
+        canvas.element(
                 "check-" + result.id(),
                 DrawnElement.Role.NOTE,
                 sentence(result.name()),
@@ -180,7 +180,7 @@ public final class ChecksView implements View {
         canvas.mark(box, subject);
         double right = canvas.text(x, y, end - x - 80, line.text, TextStyle.BODY, ink);
         canvas.text(right + 12, y, end - right - 12, line.when, TextStyle.SMALL, Ink.MUTED);
-        canvas.fact(
+        canvas.element(
                 line.id + result.id() + "-" + number,
                 DrawnElement.Role.NOTE,
                 line.text,

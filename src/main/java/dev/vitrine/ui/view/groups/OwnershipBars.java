@@ -118,7 +118,7 @@ final class OwnershipBars {
         }
         for (Hold hold : rows.open().get(row)) {
             int lane = rows.ids().indexOf(hold.id());
-            laneFact(hold, row, new Box(axis.left(), y + lane * pitch, axis.width(), pitch));
+            laneElement(hold, row, new Box(axis.left(), y + lane * pitch, axis.width(), pitch));
         }
     }
 
@@ -157,7 +157,7 @@ final class OwnershipBars {
         };
     }
 
-    private void laneFact(Hold hold, int row, Box lane) {
+    private void laneElement(Hold hold, int row, Box lane) {
         String who =
                 hold.memberId().isEmpty()
                         ? say("no owner")

@@ -40,7 +40,7 @@ final class LogRowDrawing {
     private static final double BEHIND = 0.62;
 
     /// From this pitch on each cell has its own element.
-    private static final double FACT_PITCH = 10;
+    private static final double ELEMENT_PITCH = 10;
 
     /// Room below a row for truncated records whose offsets are in use again.
     static final double GHOST_ROOM = 14;
@@ -55,7 +55,7 @@ final class LogRowDrawing {
     private final LogReadCache cache;
     private final RecordFateText fates;
     private final RecordHighlight highlight;
-    private final boolean withFacts;
+    private final boolean withElements;
     private final Tint ground;
 
     LogRowDrawing(
@@ -66,7 +66,7 @@ final class LogRowDrawing {
             LogReadCache cache,
             RecordFateText fates,
             RecordHighlight highlight,
-            boolean withFacts,
+            boolean withElements,
             Tint ground) {
         this.drawing = drawing;
         this.palette = palette;
@@ -75,7 +75,7 @@ final class LogRowDrawing {
         this.cache = cache;
         this.fates = fates;
         this.highlight = highlight;
-        this.withFacts = withFacts;
+        this.withElements = withElements;
         this.ground = ground;
     }
 
@@ -224,9 +224,9 @@ final class LogRowDrawing {
                         on);
             }
         }
-        if (withFacts && window.pitch() >= FACT_PITCH) {
+        if (withElements && window.pitch() >= ELEMENT_PITCH) {
             String text = record == null ? "" : record.key();
-            fact(
+            element(
                     "cell-" + row.node() + "-" + offset,
                     offset,
                     text,
@@ -301,14 +301,14 @@ final class LogRowDrawing {
                         lost ? Ink.DANGER_TEXT : Ink.MUTED,
                         to == end);
             }
-            ghostFacts(row, ghost, from, to, lost, top, high);
+            ghostElements(row, ghost, from, to, lost, top, high);
             from = to;
         }
     }
 
-    private void ghostFacts(
+    private void ghostElements(
             Row row, Ghost ghost, long from, long to, boolean lost, double y, double height) {
-        if (!withFacts || window.pitch() < FACT_PITCH) {
+        if (!withElements || window.pitch() < ELEMENT_PITCH) {
             return;
         }
         for (long offset = from; offset < to; offset++) {
@@ -321,7 +321,7 @@ final class LogRowDrawing {
             if (record != null) {
                 tip.append('\n').append(fates.text(record));
             }
-            fact(
+            element(
                     "ghost-" + row.node() + "-" + ghost.atMs() + "-" + offset,
                     offset,
                     record == null ? "" : record.key(),
@@ -331,7 +331,7 @@ final class LogRowDrawing {
         }
     }
 
-    private void fact(String id, long offset, String text, String state, String tip, Box bounds) {
+    private void element(String id, long offset, String text, String state, String tip, Box bounds) {
         drawing.add(
                 new DrawnElement(id, DrawnElement.Role.RECORD, text, state, tip, bounds)
                         .with(new RecordOffset(offset)));

@@ -65,7 +65,7 @@ final class MetadataRecordList {
             canvas.drawing.labelRight(
                     x + width - 4, y, record.type(), TextStyle.SMALL, Ink.MUTED, TextCanvas.GROUND);
         }
-        canvas.fact(
+        canvas.element(
                 "record-" + record.offset(),
                 DrawnElement.Role.NOTE,
                 offset + " " + record.text(),

@@ -87,7 +87,7 @@ final class QuorumMembers {
         double room = x + width - text - 4;
         boolean fits = room >= WIDE;
         canvas.text(text, y, room, fits ? where : brief(member, end), TextStyle.MONO, Ink.TEXT);
-        canvas.fact(
+        canvas.element(
                 "voter-" + member.node(),
                 DrawnElement.Role.BROKER,
                 said + " " + role + " " + where,

@@ -111,7 +111,7 @@ public final class QuorumView implements View {
         double right =
                 canvas.text(
                         TextCanvas.MARGIN, y, canvas.input.width() / 2, state, TextStyle.NAME, ink);
-        canvas.fact(
+        canvas.element(
                 "quorum-state",
                 DrawnElement.Role.NOTE,
                 state,

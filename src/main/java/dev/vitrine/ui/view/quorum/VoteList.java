@@ -59,7 +59,7 @@ final class VoteList {
                 ballot.granted() ? Ink.GOOD_TEXT : Ink.WARNING_TEXT,
                 ballot.granted() ? Ink.GOOD : Ink.WARNING);
         canvas.text(x + badge + 8, y, width - badge - 8, text, TextStyle.SMALL, Ink.TEXT);
-        canvas.fact(
+        canvas.element(
                 "vote-" + row,
                 DrawnElement.Role.NOTE,
                 text + " " + word,

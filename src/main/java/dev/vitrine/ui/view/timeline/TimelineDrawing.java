@@ -112,7 +112,7 @@ final class TimelineDrawing {
         return levels.getOrDefault(key, -1.0);
     }
 
-    private void fact(
+    private void element(
             String id,
             DrawnElement.Role role,
             String text,
@@ -127,7 +127,7 @@ final class TimelineDrawing {
 
     private void axis() {
         axis.drawTicks(drawing, 8, AXIS - 30, height);
-        fact(
+        element(
                 "timeline-axis",
                 DrawnElement.Role.NOTE,
                 "",
@@ -219,7 +219,7 @@ final class TimelineDrawing {
         if (lines.size() > TIP_LINES_MAX) {
             tip.append(say("\nand ")).append(lines.size() - TIP_LINES_MAX).append(say(" more"));
         }
-        fact(
+        element(
                 "mark-" + lines.getFirst().seq(),
                 DrawnElement.Role.BADGE,
                 words,
@@ -266,7 +266,7 @@ final class TimelineDrawing {
                     TextStyle.SMALL,
                     Ink.MUTED);
         }
-        fact(
+        element(
                 "beats-"
                         + from.replace(' ', '-')
                         + "-"
@@ -309,7 +309,7 @@ final class TimelineDrawing {
                             Tint.of(Ink.WARNING),
                             Shape.Dash.SOLID);
             labels.take(badge);
-            fact(
+            element(
                     "aggregated",
                     DrawnElement.Role.NOTE,
                     words,
@@ -355,7 +355,7 @@ final class TimelineDrawing {
         labels.take(box);
         String counted =
                 say("%s requests, %s with an error", NumberFormats.grouped(requests), errors);
-        fact(
+        element(
                 "density-" + node,
                 DrawnElement.Role.NOTE,
                 counted,

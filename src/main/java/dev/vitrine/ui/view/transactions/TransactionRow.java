@@ -55,7 +55,7 @@ final class TransactionRow {
                         transaction.coordinator());
         canvas.text(x, top + 27, names, producer, TextStyle.SMALL, Ink.MUTED);
         states(x, top + 47);
-        canvas.fact(
+        canvas.element(
                 "transaction-" + id,
                 DrawnElement.Role.NOTE,
                 id,
@@ -199,7 +199,7 @@ final class TransactionRow {
                         say("epoch %s", step.producerEpoch()));
             }
         }
-        canvas.fact(
+        canvas.element(
                 "transaction-" + transaction.transactionalId() + "-" + fromMs + "-" + step.state(),
                 DrawnElement.Role.NOTE,
                 step.state().text(),

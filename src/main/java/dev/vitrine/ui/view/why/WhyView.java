@@ -232,7 +232,7 @@ public final class WhyView implements View {
         TextStyle style = shown.depth() == 0 ? TextStyle.STRONG : TextStyle.BODY;
         words(canvas, dot + DOT + 8, y, shown.text(), style, shown.reason(), shown.setting());
         String more = (shown.reason() + " " + shown.setting()).strip();
-        canvas.fact(
+        canvas.element(
                 "wait-" + row,
                 DrawnElement.Role.NOTE,
                 shown.text(),
@@ -449,7 +449,7 @@ public final class WhyView implements View {
                         words,
                         TextStyle.SMALL,
                         Ink.MUTED);
-        canvas.fact(
+        canvas.element(
                 of.of < 0 ? "why-end" : "why-end-of-" + of.links.getFirst().seq(),
                 DrawnElement.Role.NOTE,
                 words,

@@ -194,7 +194,7 @@ public final class WireDrawing {
             String fitted = drawing.fit(problem, width, TextStyle.STRONG);
             drawing.label(
                     MARGIN, top + ROW / 2, fitted, TextStyle.STRONG, Ink.WARNING_TEXT, GROUND);
-            fact("wire-problem", fitted, "PARTIAL", problem, new Box(MARGIN, top, width, ROW));
+            element("wire-problem", fitted, "PARTIAL", problem, new Box(MARGIN, top, width, ROW));
             top += ROW;
         }
         int perRow = input.width() >= WIDE_FROM ? WIDE_BYTES : NARROW_BYTES;
@@ -237,10 +237,10 @@ public final class WireDrawing {
         String fitted = drawing.fit(words, width, TextStyle.BODY);
         double y = HEAD + ROW / 2;
         drawing.label(MARGIN, y, fitted, TextStyle.BODY, ink, GROUND);
-        fact("wire-note", fitted, "NOTE", words, new Box(MARGIN, HEAD, width, ROW));
+        element("wire-note", fitted, "NOTE", words, new Box(MARGIN, HEAD, width, ROW));
     }
 
-    private void fact(String id, String text, String state, String tip, Box box) {
+    private void element(String id, String text, String state, String tip, Box box) {
         drawing.add(new DrawnElement(id, DrawnElement.Role.NOTE, text, state, tip, box));
     }
 
@@ -385,7 +385,7 @@ public final class WireDrawing {
         if (!fitted.isEmpty()) {
             drawing.label(x, centre, fitted, TextStyle.MONO, Ink.TEXT, GROUND);
         }
-        fact(
+        element(
                 "difference-" + index,
                 difference.path(),
                 difference.change().name(),

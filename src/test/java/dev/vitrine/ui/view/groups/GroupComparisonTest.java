@@ -46,7 +46,7 @@ class GroupComparisonTest {
     }
 
     private static DrawnElement billing(Drawing drawing) {
-        return Objects.requireNonNull(drawing.fact("compared-billing"));
+        return Objects.requireNonNull(drawing.element("compared-billing"));
     }
 
     private static List<String> words(Drawing drawing) {

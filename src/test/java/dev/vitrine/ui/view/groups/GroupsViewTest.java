@@ -56,12 +56,12 @@ class GroupsViewTest {
         return draw(exhibit, exhibit.selection(), exhibit.width());
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     private static List<String> states(Drawing drawing, String prefix) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element -> element.id().startsWith(prefix))
                 .map(DrawnElement::state)
                 .toList();
@@ -70,11 +70,11 @@ class GroupsViewTest {
     @Test
     void theStateItIsInIsLitAndNoOther() {
         Drawing eager = draw("eager");
-        assertThat(fact(eager, "groups-state-Stable").state()).isEqualTo("LIT");
+        assertThat(element(eager, "groups-state-Stable").state()).isEqualTo("LIT");
         assertThat(states(eager, "groups-state-")).containsOnlyOnce("LIT").hasSize(5);
         Drawing consumer = draw("consumer-protocol");
-        assertThat(fact(consumer, "groups-state-Reconciling").state()).isEqualTo("LIT");
-        assertThat(consumer.fact("groups-state-PreparingRebalance")).isNull();
+        assertThat(element(consumer, "groups-state-Reconciling").state()).isEqualTo("LIT");
+        assertThat(consumer.element("groups-state-PreparingRebalance")).isNull();
     }
 
     @Test
@@ -83,27 +83,27 @@ class GroupsViewTest {
         Drawing cooperative = draw("cooperative");
         Drawing consumer = draw("consumer-protocol");
         // 3 partitions for 1.4 + 0.9 s, 3 for 0.9 s.
-        assertThat(fact(eager, "groups-unowned").text()).isEqualTo("9.6 s");
+        assertThat(element(eager, "groups-unowned").text()).isEqualTo("9.6 s");
         // 1 partition for 1.3 s, 1 for 0.8 s.
-        assertThat(fact(cooperative, "groups-unowned").text()).isEqualTo("2.1 s");
-        assertThat(fact(consumer, "groups-unowned").text()).isEqualTo("1.5 s");
-        assertThat(fact(eager, "groups-unowned").tip())
+        assertThat(element(cooperative, "groups-unowned").text()).isEqualTo("2.1 s");
+        assertThat(element(consumer, "groups-unowned").text()).isEqualTo("1.5 s");
+        assertThat(element(eager, "groups-unowned").tip())
                 .contains("partitions taken from their owners: 6");
-        assertThat(fact(cooperative, "groups-unowned").tip())
+        assertThat(element(cooperative, "groups-unowned").tip())
                 .contains("generation 3: took 1.3 s; partitions taken from their owners: 2");
     }
 
     @Test
     void aLaneSaysWhoseItIsInWords() {
         Drawing drawing = draw("consumer-protocol");
-        assertThat(fact(drawing, "groups-lane-orders-0").state()).isEqualTo("OWNED");
-        DrawnElement moving = fact(drawing, "groups-lane-orders-5");
+        assertThat(element(drawing, "groups-lane-orders-0").state()).isEqualTo("OWNED");
+        DrawnElement moving = element(drawing, "groups-lane-orders-5");
         assertThat(moving.state()).isEqualTo("REVOKING");
         assertThat(moving.tip()).contains("billing-2, being revoked for 2.5 s");
-        DrawnElement free = fact(drawing, "groups-lane-orders-2");
+        DrawnElement free = element(drawing, "groups-lane-orders-2");
         assertThat(free.state()).isEqualTo("UNOWNED");
         assertThat(free.tip()).contains("no owner for 1.5 s; before that, being revoked");
-        assertThat(fact(drawing, "groups-member-billing-2-id").tip())
+        assertThat(element(drawing, "groups-member-billing-2-id").tip())
                 .contains("owns orders-3 orders-4; being revoked orders-5")
                 .contains("target orders-3 orders-4");
     }
@@ -125,7 +125,7 @@ class GroupsViewTest {
 
     @Test
     void whoWasTakenOutIsThereWithTheReason() {
-        DrawnElement left = fact(draw("paused-member"), "groups-member-billing-2-id");
+        DrawnElement left = element(draw("paused-member"), "groups-member-billing-2-id");
         assertThat(left.state()).isEqualTo("LEFT");
         assertThat(left.tip()).contains("no heartbeat for session.timeout.ms = 4500");
     }
@@ -134,8 +134,8 @@ class GroupsViewTest {
     void everyMemberAndPartitionOfABigGroupIsInTheMatrix() {
         Drawing drawing = draw("twenty-members");
         assertThat(states(drawing, "groups-matrix-worker-")).hasSize(20);
-        assertThat(fact(drawing, "groups-matrix-worker-20-id").state()).isEqualTo("WAITS");
-        assertThat(fact(drawing, "groups-matrix-nobody").state()).isEqualTo("SOME");
+        assertThat(element(drawing, "groups-matrix-worker-20-id").state()).isEqualTo("WAITS");
+        assertThat(element(drawing, "groups-matrix-nobody").state()).isEqualTo("SOME");
         assertThat(drawing.labels())
                 .extracting(Shape.Label::text)
                 .contains("CURRENT ASSIGNMENT · 20 MEMBERS × 96 PARTITIONS");
@@ -153,7 +153,7 @@ class GroupsViewTest {
                         .map(Shape.Bars.class::cast)
                         .toList();
         assertThat(bars).hasSize(4);
-        double highest = Integer.parseInt(fact(drawing, "groups-lag-orders-1").state()) / 200.0;
+        double highest = Integer.parseInt(element(drawing, "groups-lag-orders-1").state()) / 200.0;
         assertThat(bars.get(1).heights().getLast()).isEqualTo(highest);
     }
 
@@ -161,12 +161,12 @@ class GroupsViewTest {
     void theGroupThatIsSelectedIsShownAndStays() {
         Exhibit exhibit = exhibit("paused-member");
         Drawing first = draw(exhibit, null, 1_240);
-        assertThat(fact(first, "groups-name").text()).isEqualTo("billing");
-        DrawnElement other = fact(first, "groups-choose-analytics");
+        assertThat(element(first, "groups-name").text()).isEqualTo("billing");
+        DrawnElement other = element(first, "groups-choose-analytics");
         Drawing chosen = draw(exhibit, other.subject(), 1_240);
-        assertThat(fact(chosen, "groups-name").text()).isEqualTo("analytics");
+        assertThat(element(chosen, "groups-name").text()).isEqualTo("analytics");
         Drawing elsewhere = draw(exhibit, new Subject.OfNode(1), 1_240);
-        assertThat(fact(elsewhere, "groups-name").text()).isEqualTo("analytics");
+        assertThat(element(elsewhere, "groups-name").text()).isEqualTo("analytics");
     }
 
     @Test
@@ -188,9 +188,9 @@ class GroupsViewTest {
         draw("eager");
         assertThat(view.moved(new Gesture(Gesture.Kind.DRAG, 600, 200, 300, 0))).isTrue();
         Drawing past = draw("eager");
-        DrawnElement back = fact(past, "groups-now");
+        DrawnElement back = element(past, "groups-now");
         assertThat(view.pressed(back)).isTrue();
-        assertThat(draw("eager").fact("groups-now")).isNull();
+        assertThat(draw("eager").element("groups-now")).isNull();
     }
 
     @Test
@@ -205,8 +205,8 @@ class GroupsViewTest {
         }
 
         assertThat(dotsAndIcons(german)).isNotEmpty().isEqualTo(dotsAndIcons(english));
-        assertThat(fact(german, "groups-joined-billing-1-id").text()).isEqualTo("beigetreten");
-        assertThat(fact(german, "groups-left-billing-2-id").state()).isEqualTo("LEFT");
+        assertThat(element(german, "groups-joined-billing-1-id").text()).isEqualTo("beigetreten");
+        assertThat(element(german, "groups-left-billing-2-id").state()).isEqualTo("LEFT");
     }
 
     private static List<Shape> dotsAndIcons(Drawing drawing) {
@@ -225,9 +225,9 @@ class GroupsViewTest {
     void narrowDrawingsPutTheLagBelow() {
         Exhibit exhibit = exhibit("eager");
         Drawing drawing = draw(exhibit, null, 700);
-        double bottom = fact(drawing, "groups-nobody").bounds().bottom();
+        double bottom = element(drawing, "groups-nobody").bounds().bottom();
         // Those that are furthest behind: there is not room for all.
-        assertThat(drawing.facts())
+        assertThat(drawing.elements())
                 .filteredOn(element -> element.id().startsWith("groups-lag-"))
                 .isNotEmpty()
                 .allMatch(element -> element.bounds().y() > bottom);

@@ -81,7 +81,7 @@ class LedgerViewTest {
                         Theme.DARK.palette(),
                         DrawingInput.NO_PULSE);
         return Objects.requireNonNull(
-                view.draw(input, (text, _) -> text.length() * 7.0).fact(id), id);
+                view.draw(input, (text, _) -> text.length() * 7.0).element(id), id);
     }
 
     /// The ledger of a producer and of another one, `eu`.

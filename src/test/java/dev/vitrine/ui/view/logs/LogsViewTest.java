@@ -117,7 +117,7 @@ class LogsViewTest {
     }
 
     private static List<DrawnElement> records(Drawing drawing) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element -> element.id().startsWith("record-"))
                 .toList();
     }
@@ -139,7 +139,7 @@ class LogsViewTest {
             for (int i = 0; i < 50; i++) {
                 frame(0);
             }
-            assertThat(frame(0).fact("record-" + (end - 1)))
+            assertThat(frame(0).element("record-" + (end - 1)))
                     .as("the newest, when no more come")
                     .isNotNull();
         }

@@ -69,6 +69,6 @@ final class OffsetMarkersTest {
                         orders(), List.of(), RECORDS, List.of(new Flag("kitchen", committed)));
         new OffsetMarkers(drawing, comparison, window, Tint.of(Ink.PANEL), true).names(0);
         return Objects.requireNonNull(
-                drawing.drawing(window.right(), 100).fact("flag-kitchen"), "flag-kitchen");
+                drawing.drawing(window.right(), 100).element("flag-kitchen"), "flag-kitchen");
     }
 }

@@ -51,7 +51,7 @@ final class WaitsTest extends EventsByHand {
 
     private List<String> ask(Subject selection) {
         view.askOfSelection();
-        return draw(selection).facts().stream().map(DrawnElement::text).toList();
+        return draw(selection).elements().stream().map(DrawnElement::text).toList();
     }
 
     private void start(String name, Event.ClientKind kind, String group, String acks) {
@@ -269,7 +269,7 @@ final class WaitsTest extends EventsByHand {
         shop("all", 4);
         assertThat(ask(SHOP)).hasSize(1);
         kill(1);
-        assertThat(draw(SHOP).facts().getFirst().text()).isEqualTo(WAITS);
-        assertThat(draw(new Subject.OfNode(1)).facts().getFirst().text()).isEqualTo(WAITS);
+        assertThat(draw(SHOP).elements().getFirst().text()).isEqualTo(WAITS);
+        assertThat(draw(new Subject.OfNode(1)).elements().getFirst().text()).isEqualTo(WAITS);
     }
 }

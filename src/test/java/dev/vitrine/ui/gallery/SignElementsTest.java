@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 
 /// Each sign is checked through its element, so that a wrong one is noticed even if it covers few
 /// pixels.
-class SignFactsTest {
+class SignElementsTest {
     private static final double WIDTH = 1_400;
     private static final double HEIGHT = 800;
     private static final Subject ORDERS = new Subject.OfPartition("orders", 0);
@@ -86,12 +86,12 @@ class SignFactsTest {
         return draw(Fx.on(() -> new LogsView(logs, ZoneOffset.UTC)), script);
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     private static DrawnElement replica(Drawing drawing, int node) {
-        return fact(drawing, "replica-orders-0@" + node);
+        return element(drawing, "replica-orders-0@" + node);
     }
 
     // ---- the stage ------------------------------------------------------------------------------
@@ -113,7 +113,7 @@ class SignFactsTest {
                 "LANES  | 3 | OUT_OF_SYNC | F · out of sync",
                 "LANES  | 4 | GONE        | offline"
             })
-    void replicasFactSaysWhatItsSignsSay(ZoomLevel level, int node, String state, String signs) {
+    void replicasElementSaysWhatItsSignsSay(ZoomLevel level, int node, String state, String signs) {
         DrawnElement element = replica(stage(level, eachInItsPart()), node);
         assertThat(element.state()).isEqualTo(state);
         assertThat(element.text()).isEqualTo("orders-0 " + signs);
@@ -217,7 +217,7 @@ class SignFactsTest {
         script.emit(new Event.NodePaused(2, script.nowMs(), true));
         Drawing drawing = stage(level, script);
         Map<String, String> signs = new TreeMap<>();
-        for (DrawnElement element : drawing.facts()) {
+        for (DrawnElement element : drawing.elements()) {
             if (element.id().matches("(state|fenced|controller|lagging)-\\d")) {
                 signs.put(element.id(), element.text());
             }
@@ -238,8 +238,8 @@ class SignFactsTest {
         HeldExhibits.park(script, 2, 2, script.connection("web-clicks", 2), 0, 7, 231, until);
         script.pass(900);
         Drawing drawing = stage(ZoomLevel.LANES, script);
-        assertThat(fact(drawing, "frame-1").state()).isEqualTo("HELD");
-        assertThat(fact(drawing, "frame-2").state()).isEqualTo("DELAYED");
+        assertThat(element(drawing, "frame-1").state()).isEqualTo("HELD");
+        assertThat(element(drawing, "frame-2").state()).isEqualTo("DELAYED");
     }
 
     // ---- the log microscope ---------------------------------------------------------------------
@@ -251,8 +251,8 @@ class SignFactsTest {
         "3, OUT_OF_SYNC, broker 3",
         "4, DOWN, broker 4"
     })
-    void logsFactSaysWhatItsSignSays(int node, String state, String text) {
-        DrawnElement element = fact(microscope(eachInItsPart(), -1), "log-" + node);
+    void logsElementSaysWhatItsSignSays(int node, String state, String text) {
+        DrawnElement element = element(microscope(eachInItsPart(), -1), "log-" + node);
         assertThat(element.state()).isEqualTo(state);
         assertThat(element.text()).isEqualTo(text);
     }
@@ -260,20 +260,20 @@ class SignFactsTest {
     @Test
     void recordsUnderTheMicroscopeSayWhatTheyAre() {
         Drawing uncommitted = microscope(eachInItsPart(), -1);
-        assertThat(fact(uncommitted, "cell-2-9").state()).isEqualTo("COMMITTED");
-        assertThat(fact(uncommitted, "cell-2-10").state()).isEqualTo("UNCOMMITTED");
+        assertThat(element(uncommitted, "cell-2-9").state()).isEqualTo("COMMITTED");
+        assertThat(element(uncommitted, "cell-2-10").state()).isEqualTo("UNCOMMITTED");
 
         ClusterScript script = leaderDiedAhead();
         script.start(1);
         Drawing back = microscope(script, -1);
-        assertThat(fact(back, "cell-1-13").state()).isEqualTo("LOST");
-        assertThat(fact(back, "cell-1-14").state()).isEqualTo("DIVERGED");
+        assertThat(element(back, "cell-1-13").state()).isEqualTo("LOST");
+        assertThat(element(back, "cell-1-14").state()).isEqualTo("DIVERGED");
 
         long cutMs = script.nowMs();
         script.emit(new Event.LogTruncated(1, cutMs, "orders", 0, 10, 15));
         Drawing cut = microscope(script, -1);
-        assertThat(fact(cut, "ghost-1-" + cutMs + "-13").state()).isEqualTo("LOST");
-        assertThat(fact(cut, "ghost-1-" + cutMs + "-14").state()).isEqualTo("GHOST");
+        assertThat(element(cut, "ghost-1-" + cutMs + "-13").state()).isEqualTo("LOST");
+        assertThat(element(cut, "ghost-1-" + cutMs + "-14").state()).isEqualTo("GHOST");
     }
 
     /// It is crossed, and has no room for ×2.
@@ -282,18 +282,18 @@ class SignFactsTest {
         ClusterScript script = leaderDiedAhead();
         script.start(1);
         Drawing drawing = microscope(script, 9);
-        assertThat(fact(drawing, "cell-1-9").state()).isEqualTo("DUPLICATE");
-        assertThat(fact(drawing, "cell-1-10").state()).isEqualTo("LOST");
+        assertThat(element(drawing, "cell-1-9").state()).isEqualTo("DUPLICATE");
+        assertThat(element(drawing, "cell-1-10").state()).isEqualTo("LOST");
     }
 
     // ---- the quorum -----------------------------------------------------------------------------
 
     @Test
-    void votersFactSaysWhatItsBadgeAndItsLockSay() {
+    void votersElementSaysWhatItsBadgeAndItsLockSay() {
         ClusterScript script = new ClusterScript();
         script.nodes(3);
         script.emit(role(script, 1, QuorumRole.CANDIDATE, -1));
-        DrawnElement election = fact(draw(new QuorumView(), script), "quorum-state");
+        DrawnElement election = element(draw(new QuorumView(), script), "quorum-state");
         assertThat(election.text()).isEqualTo("no active controller: election in progress");
         assertThat(election.state()).isEqualTo("ELECTION");
 
@@ -302,12 +302,12 @@ class SignFactsTest {
         script.emit(new Event.BrokerFencingChanged(1, script.nowMs(), 2, 1, true, false));
         script.end(3, Event.Ending.KILLED);
         Drawing drawing = draw(new QuorumView(), script);
-        assertThat(fact(drawing, "quorum-state").state()).isEqualTo("WELL");
-        assertThat(fact(drawing, "voter-1").state()).isEqualTo("LEADER");
-        assertThat(fact(drawing, "voter-1").text()).startsWith("broker 1 LEADER ");
-        assertThat(fact(drawing, "voter-2").state()).isEqualTo("FOLLOWER");
-        assertThat(fact(drawing, "voter-2").text()).startsWith("broker 2 fenced FOLLOWER ");
-        assertThat(fact(drawing, "voter-3").state()).isEqualTo("DOWN");
+        assertThat(element(drawing, "quorum-state").state()).isEqualTo("WELL");
+        assertThat(element(drawing, "voter-1").state()).isEqualTo("LEADER");
+        assertThat(element(drawing, "voter-1").text()).startsWith("broker 1 LEADER ");
+        assertThat(element(drawing, "voter-2").state()).isEqualTo("FOLLOWER");
+        assertThat(element(drawing, "voter-2").text()).startsWith("broker 2 fenced FOLLOWER ");
+        assertThat(element(drawing, "voter-3").state()).isEqualTo("DOWN");
     }
 
     private static Event role(ClusterScript script, int node, QuorumRole role, int leader) {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// The elements of the views for the quorum, causes, checks and charts.
-final class DiagnosticsFactsTest {
+final class DiagnosticsElementsTest {
     private static Exhibit exhibit(String fullName) {
         return InsightExhibits.all().stream()
                 .filter(each -> each.fullName().equals(fullName))
@@ -50,8 +50,8 @@ final class DiagnosticsFactsTest {
                 exhibit.height());
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     // ---- quorum
@@ -60,17 +60,17 @@ final class DiagnosticsFactsTest {
     @Test
     void quorumSaysWhoLeadsHowFarLogsReachAndWhoVoted() {
         Drawing drawing = drawing("quorum-elected");
-        assertThat(fact(drawing, "quorum-state").text())
+        assertThat(element(drawing, "quorum-state").text())
                 .isEqualTo("active controller: broker 2, epoch 4");
-        assertThat(fact(drawing, "voter-1").state()).isEqualTo("DOWN");
-        assertThat(fact(drawing, "voter-1").tip()).contains("Fenced").contains("6 records behind");
-        assertThat(fact(drawing, "voter-2").state()).isEqualTo("LEADER");
-        assertThat(fact(drawing, "voter-3").tip())
+        assertThat(element(drawing, "voter-1").state()).isEqualTo("DOWN");
+        assertThat(element(drawing, "voter-1").tip()).contains("Fenced").contains("6 records behind");
+        assertThat(element(drawing, "voter-2").state()).isEqualTo("LEADER");
+        assertThat(element(drawing, "voter-3").tip())
                 .contains("log end 13, high watermark 12")
                 .contains("The leader knows that it has all records before offset 13");
-        assertThat(fact(drawing, "vote-0").text()).isEqualTo("epoch 4 vote 3 → 2 granted");
-        assertThat(fact(drawing, "vote-1").text()).isEqualTo("epoch 3 pre-vote 3 → 2 granted");
-        DrawnElement record = fact(drawing, "record-9");
+        assertThat(element(drawing, "vote-0").text()).isEqualTo("epoch 4 vote 3 → 2 granted");
+        assertThat(element(drawing, "vote-1").text()).isEqualTo("epoch 3 pre-vote 3 → 2 granted");
+        DrawnElement record = element(drawing, "record-9");
         assertThat(record.subject()).isEqualTo(new Subject.OfPartition("orders", 1));
         assertThat(drawing.shapes())
                 .anyMatch(shape ->
@@ -97,7 +97,7 @@ final class DiagnosticsFactsTest {
                         1_200,
                         300);
 
-        assertThat(draw(new ChartsView(seq -> {}), killed, null, 1_200, 300).facts())
+        assertThat(draw(new ChartsView(seq -> {}), killed, null, 1_200, 300).elements())
                 .filteredOn(element -> element.state().equals("PIN"))
                 .extracting(DrawnElement::text)
                 .contains("broker 2 is killed");
@@ -105,7 +105,7 @@ final class DiagnosticsFactsTest {
 
     @Test
     void quorumWithoutAMajoritySaysSo() {
-        DrawnElement state = fact(drawing("quorum-lost"), "quorum-state");
+        DrawnElement state = element(drawing("quorum-lost"), "quorum-state");
         assertThat(state.text()).isEqualTo("no quorum: 1 of 3 voters running");
         assertThat(state.state()).isEqualTo("NO_QUORUM");
     }
@@ -116,11 +116,11 @@ final class DiagnosticsFactsTest {
     @Test
     void chainNamesTheSettingAndEndsWhereItBegan() {
         Drawing drawing = drawing("why-leader");
-        assertThat(fact(drawing, "why-0").text()).startsWith("orders-1: broker 3 leads it");
-        assertThat(fact(drawing, "why-1").tip()).contains("broker.session.timeout.ms = 1500");
-        assertThat(fact(drawing, "why-2").text()).isEqualTo("because broker 1 is killed");
-        assertThat(fact(drawing, "why-2").state()).isEqualTo("ROOT");
-        assertThat(fact(drawing, "why-2").subject()).isEqualTo(new Subject.OfNode(1));
+        assertThat(element(drawing, "why-0").text()).startsWith("orders-1: broker 3 leads it");
+        assertThat(element(drawing, "why-1").tip()).contains("broker.session.timeout.ms = 1500");
+        assertThat(element(drawing, "why-2").text()).isEqualTo("because broker 1 is killed");
+        assertThat(element(drawing, "why-2").state()).isEqualTo("ROOT");
+        assertThat(element(drawing, "why-2").subject()).isEqualTo(new Subject.OfNode(1));
         assertThat(drawing.labels())
                 .extracting(Shape.Label::text)
                 .contains("broker.session.timeout.ms = 1500");
@@ -132,9 +132,9 @@ final class DiagnosticsFactsTest {
         WhyView view = new WhyView();
         draw(view, exhibit, exhibit.selection(), 1_000, 300);
         Drawing along = draw(view, exhibit, new Subject.OfNode(1), 1_000, 300);
-        assertThat(fact(along, "why-0").text()).startsWith("orders-1: broker 3 leads it");
+        assertThat(element(along, "why-0").text()).startsWith("orders-1: broker 3 leads it");
         Drawing elsewhere = draw(view, exhibit, new Subject.OfPartition("orders", 0), 1_000, 300);
-        assertThat(fact(elsewhere, "why-0").text()).startsWith("orders-0: broker 2 leads it");
+        assertThat(element(elsewhere, "why-0").text()).startsWith("orders-0: broker 2 leads it");
     }
 
     @Test
@@ -142,14 +142,14 @@ final class DiagnosticsFactsTest {
         Exhibit exhibit = exhibit("why-leader");
         WhyView view = new WhyView();
         Drawing unasked = draw(view, exhibit, null, 1_000, 300);
-        assertThat(fact(unasked, "why-0").text()).contains(" leads it");
+        assertThat(element(unasked, "why-0").text()).contains(" leads it");
         Drawing asked = draw(view, exhibit, new Subject.OfTopic("orders"), 1_000, 300);
-        assertThat(fact(asked, "why-0").text()).contains(": in sync ");
+        assertThat(element(asked, "why-0").text()).contains(": in sync ");
     }
 
     @Test
     void whileNothingIsSelectedAGroupInTroubleComesBeforeAnOldElection() {
-        assertThat(drawing("why-loop").facts())
+        assertThat(drawing("why-loop").elements())
                 .extracting(DrawnElement::text)
                 .startsWith(
                         "group kitchen: Stable, generation 7",
@@ -163,7 +163,7 @@ final class DiagnosticsFactsTest {
     void whatNothingChangedHasNoChain() {
         Exhibit exhibit = exhibit("why-leader");
         Drawing drawing = draw(new WhyView(), exhibit, new Subject.OfGroup("nobody"), 1_000, 300);
-        assertThat(drawing.facts()).isEmpty();
+        assertThat(drawing.elements()).isEmpty();
         assertThat(drawing.labels()).hasSize(1);
     }
 
@@ -172,32 +172,32 @@ final class DiagnosticsFactsTest {
 
     @Test
     void violationsComeFirstAndNameTheRecord() {
-        List<DrawnElement> facts = drawing("checks-violated").facts();
-        assertThat(facts.getFirst().state()).isEqualTo("VIOLATED");
-        assertThat(facts)
+        List<DrawnElement> elements = drawing("checks-violated").elements();
+        assertThat(elements.getFirst().state()).isEqualTo("VIOLATED");
+        assertThat(elements)
                 .filteredOn(element -> element.state().equals("VIOLATION"))
                 .extracting(DrawnElement::text)
                 .containsExactly(
                         "orders-1 epoch 1: broker 3 and broker 2",
                         "orders-1: offset 52 is committed, and broker 2, in sync, has only what"
                                 + " is before 50");
-        assertThat(drawing("checks-hold").facts())
+        assertThat(drawing("checks-hold").elements())
                 .extracting(DrawnElement::state)
                 .isSubsetOf("HOLDS", "NOT_CHECKED");
     }
 
     @Test
     void whatIsNotCheckedSaysWhyAndComesBeforeWhatHoldsEverywhere() {
-        List<DrawnElement> facts = drawing("checks-not-judged").facts();
-        assertThat(facts.getFirst().text()).isEqualTo("nothing acknowledged is lost");
-        assertThat(facts.getFirst().state()).isEqualTo("HOLDS");
-        assertThat(facts.getFirst().tip()).contains("3 skipped");
-        assertThat(facts.subList(1, 4)).extracting(DrawnElement::state).containsOnly("NOT_CHECKED");
-        assertThat(facts.get(3).text())
+        List<DrawnElement> elements = drawing("checks-not-judged").elements();
+        assertThat(elements.getFirst().text()).isEqualTo("nothing acknowledged is lost");
+        assertThat(elements.getFirst().state()).isEqualTo("HOLDS");
+        assertThat(elements.getFirst().tip()).contains("3 skipped");
+        assertThat(elements.subList(1, 4)).extracting(DrawnElement::state).containsOnly("NOT_CHECKED");
+        assertThat(elements.get(3).text())
                 .isEqualTo(
                         "orders-0 is no longer checked, because the disks of brokers 2 and 3 lost"
                                 + " data, and no other broker had all records");
-        assertThat(facts.get(3).subject()).isEqualTo(new Subject.OfPartition("orders", 0));
+        assertThat(elements.get(3).subject()).isEqualTo(new Subject.OfPartition("orders", 0));
     }
 
     // ---- charts and metrics
@@ -207,7 +207,7 @@ final class DiagnosticsFactsTest {
     void chartIsReadOffBySeconds() {
         Drawing drawing = drawing("charts-storm");
         List<DrawnElement> readings =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element -> element.id().startsWith("reading-in-sync-"))
                         .toList();
         assertThat(readings).hasSizeBetween(20, 60);
@@ -223,7 +223,7 @@ final class DiagnosticsFactsTest {
         ChartsView view = new ChartsView(asked::add);
         Drawing drawing = draw(view, exhibit, null, 1_100, 420);
         List<DrawnElement> kills =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element -> element.text().equals("broker 1 is killed"))
                         .toList();
         assertThat(kills).hasSize(6);
@@ -257,16 +257,16 @@ final class DiagnosticsFactsTest {
         Exhibit exhibit = exhibit("metrics-strip");
         MetricStrip strip = new MetricStrip(_ -> {}, () -> {});
         Drawing drawing = draw(strip, exhibit, null, 900, MetricStrip.HEIGHT);
-        assertThat(fact(drawing, "metric-UnderReplicatedPartitions").state()).isEqualTo("WARNING");
-        assertThat(fact(drawing, "metric-UnderReplicatedPartitions").tip())
+        assertThat(element(drawing, "metric-UnderReplicatedPartitions").state()).isEqualTo("WARNING");
+        assertThat(element(drawing, "metric-UnderReplicatedPartitions").tip())
                 .contains("kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions")
                 .contains("Last changed by: orders-");
         int all = exhibit.snapshot().diagnostics().metrics().now().size();
-        int shown = drawing.facts().size() - 1;
-        assertThat(fact(drawing, "metrics-more").text()).isEqualTo(all - shown + " more");
+        int shown = drawing.elements().size() - 1;
+        assertThat(element(drawing, "metrics-more").text()).isEqualTo(all - shown + " more");
         strip.moved(new DrawingSource.Gesture(DrawingSource.Gesture.Kind.SCROLL, 0, 0, 0, -40));
         Drawing next = draw(strip, exhibit, null, 900, MetricStrip.HEIGHT);
-        assertThat(next.fact("metric-UnderReplicatedPartitions")).isNull();
-        assertThat(fact(next, "metric-UnderMinIsrPartitionCount").state()).isEqualTo("PLAIN");
+        assertThat(next.element("metric-UnderReplicatedPartitions")).isNull();
+        assertThat(element(next, "metric-UnderMinIsrPartitionCount").state()).isEqualTo("PLAIN");
     }
 }

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Rules for every picture of the stage, in every size.
-class StageFactsTest {
+class StageElementsTest {
     private static final double CONTRAST_MIN = 4.5;
     private static final double TEXT_SIZE_MIN = 11;
 
@@ -147,9 +147,9 @@ class StageFactsTest {
 
     @ParameterizedTest
     @MethodSource("scenes")
-    void everyFactHasItsOwnName(Exhibit exhibit, double width, double height) {
+    void everyElementHasItsOwnName(Exhibit exhibit, double width, double height) {
         List<String> ids =
-                scene(exhibit, width, height, Theme.DARK).facts().stream()
+                scene(exhibit, width, height, Theme.DARK).elements().stream()
                         .map(DrawnElement::id)
                         .toList();
         assertThat(new HashSet<>(ids)).hasSameSizeAs(ids);
@@ -163,7 +163,7 @@ class StageFactsTest {
     }
 
     private static Map<String, Box> homes(Exhibit exhibit) {
-        return scene(exhibit, 1_000, 770, Theme.DARK).facts().stream()
+        return scene(exhibit, 1_000, 770, Theme.DARK).elements().stream()
                 .filter(element ->
                         switch (element.role()) {
                             case BROKER, REPLICA, CLIENT, GROUP, MEMBER, PARTITION -> true;
@@ -175,16 +175,16 @@ class StageFactsTest {
     @Test
     void aDeadLeaderIsShownAsLeaderUntilAnotherIsElected() {
         Drawing killed = scene(exhibit("leader-killed"), 1_000, 770, Theme.DARK);
-        assertThat(fact(killed, "replica-orders-1@2").state()).isEqualTo("GONE");
-        assertThat(fact(killed, "replica-orders-1@2").tip()).contains("leader until");
-        assertThat(fact(killed, "replica-orders-1@3").state()).isEqualTo("IN_SYNC");
+        assertThat(element(killed, "replica-orders-1@2").state()).isEqualTo("GONE");
+        assertThat(element(killed, "replica-orders-1@2").tip()).contains("leader until");
+        assertThat(element(killed, "replica-orders-1@3").state()).isEqualTo("IN_SYNC");
 
         Drawing after = scene(exhibit("failed-over"), 1_000, 770, Theme.DARK);
-        assertThat(fact(after, "replica-orders-1@3").state()).isEqualTo("LEADER");
-        assertThat(fact(after, "replica-orders-1@3").tip()).contains("leader epoch 5");
-        assertThat(fact(after, "state-2").text()).startsWith("KILLED");
-        assertThat(after.fact("kill-2")).isNull();
-        assertThat(fact(after, "restart-2").action()).isNotNull();
+        assertThat(element(after, "replica-orders-1@3").state()).isEqualTo("LEADER");
+        assertThat(element(after, "replica-orders-1@3").tip()).contains("leader epoch 5");
+        assertThat(element(after, "state-2").text()).startsWith("KILLED");
+        assertThat(after.element("kill-2")).isNull();
+        assertThat(element(after, "restart-2").action()).isNotNull();
     }
 
     @Test
@@ -205,7 +205,7 @@ class StageFactsTest {
     void twelvePartitionsOnEachOfNineBrokersAreAllShown() {
         Exhibit nine = exhibit("nine-brokers");
         Drawing scene = scene(nine, nine.width(), nine.height(), Theme.LIGHT);
-        assertThat(scene.facts())
+        assertThat(scene.elements())
                 .filteredOn(element -> element.role() == DrawnElement.Role.REPLICA)
                 .hasSize(9 * 12);
     }
@@ -214,7 +214,7 @@ class StageFactsTest {
     void partitionsWithoutRoomAreCounted() {
         Drawing scene = scene(near(exhibit("nine-brokers")), 1_000, 560, Theme.DARK);
         long shown =
-                scene.facts().stream()
+                scene.elements().stream()
                         .filter(element -> element.role() == DrawnElement.Role.REPLICA)
                         .filter(element -> element.id().endsWith("@1"))
                         .count();
@@ -236,8 +236,8 @@ class StageFactsTest {
                 exhibit.height());
     }
 
-    private static DrawnElement fact(Drawing scene, String id) {
-        return Objects.requireNonNull(scene.fact(id), id);
+    private static DrawnElement element(Drawing scene, String id) {
+        return Objects.requireNonNull(scene.element(id), id);
     }
 
     @Test

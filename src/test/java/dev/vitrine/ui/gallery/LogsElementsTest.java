@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// The elements of the Logs view.
-class LogsFactsTest {
+class LogsElementsTest {
     private RecordHighlight highlight = RecordHighlight.NONE;
 
     private static Exhibit exhibit(String name) {
@@ -60,19 +60,19 @@ class LogsFactsTest {
         return draw(Fx.on(() -> exhibit(name).source().get()), exhibit(name));
     }
 
-    private static DrawnElement fact(Drawing drawing, String id) {
-        return Objects.requireNonNull(drawing.fact(id), id);
+    private static DrawnElement element(Drawing drawing, String id) {
+        return Objects.requireNonNull(drawing.element(id), id);
     }
 
     private static List<String> texts(Drawing drawing, String idStart) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element -> element.id().startsWith(idStart))
                 .map(DrawnElement::text)
                 .toList();
     }
 
     private static long count(Drawing drawing, String idStart, String state) {
-        return drawing.facts().stream()
+        return drawing.elements().stream()
                 .filter(element ->
                         element.id().startsWith(idStart) && element.state().equals(state))
                 .count();
@@ -83,11 +83,11 @@ class LogsFactsTest {
         Drawing drawing = draw("unclean-election");
         assertThat(count(drawing, "ghost-2-", "LOST")).isEqualTo(8);
         assertThat(drawing.labels()).extracting(Shape.Label::text).contains("LOST", "epoch 6");
-        assertThat(fact(drawing, "high-watermark").text())
+        assertThat(element(drawing, "high-watermark").text())
                 .isEqualTo("high watermark = LSO 1\u2009031");
         assertThat(texts(drawing, "flag-")).containsExactly("▲ billing committed 1\u2009025");
-        assertThat(fact(drawing, "cell-1-1031").state()).isEqualTo("UNCOMMITTED");
-        assertThat(fact(drawing, "cell-1-1030").state()).isEqualTo("COMMITTED");
+        assertThat(element(drawing, "cell-1-1031").state()).isEqualTo("UNCOMMITTED");
+        assertThat(element(drawing, "cell-1-1030").state()).isEqualTo("COMMITTED");
         assertThat(texts(drawing, "remark-"))
                 .contains(
                         "8 records were acknowledged with acks=1 and then lost: offsets"
@@ -108,12 +108,12 @@ class LogsFactsTest {
         Drawing drawing = draw("acks-1-lost");
         assertThat(count(drawing, "ghost-2-", "LOST")).isEqualTo(5);
         DrawnElement ghost =
-                drawing.facts().stream()
+                drawing.elements().stream()
                         .filter(element ->
                                 element.id().startsWith("ghost-2-") && element.id().endsWith("-12"))
                         .findFirst()
                         .orElseThrow();
-        DrawnElement now = fact(drawing, "cell-2-12");
+        DrawnElement now = element(drawing, "cell-2-12");
         assertThat(ghost.bounds().y()).isGreaterThanOrEqualTo(now.bounds().bottom());
         assertThat(ghost.bounds().x()).isEqualTo(now.bounds().x());
         assertThat(ghost.tip()).contains("leader epoch 0").contains("LOST");
@@ -123,10 +123,10 @@ class LogsFactsTest {
     void columnIsAnOffsetOnEveryBroker() {
         Drawing drawing = draw("behind");
         for (int offset = 29; offset < 33; offset++) {
-            double x = fact(drawing, "cell-2-" + offset).bounds().x();
-            assertThat(fact(drawing, "cell-1-" + offset).bounds().x()).isEqualTo(x);
-            assertThat(fact(drawing, "cell-3-" + offset).bounds().x()).isEqualTo(x);
-            assertThat(fact(drawing, "offset-" + offset).bounds().x()).isEqualTo(x);
+            double x = element(drawing, "cell-2-" + offset).bounds().x();
+            assertThat(element(drawing, "cell-1-" + offset).bounds().x()).isEqualTo(x);
+            assertThat(element(drawing, "cell-3-" + offset).bounds().x()).isEqualTo(x);
+            assertThat(element(drawing, "offset-" + offset).bounds().x()).isEqualTo(x);
         }
         assertThat(drawing.labels())
                 .extracting(Shape.Label::text)
@@ -138,12 +138,12 @@ class LogsFactsTest {
     @Test
     void compactionLeavesGapsAndNothingElseMoves() {
         Drawing drawing = draw("compacted");
-        assertThat(drawing.fact("cell-2-7")).isNull();
-        assertThat(drawing.fact("cell-2-10")).isNull();
-        assertThat(fact(drawing, "cell-2-8").text()).isEqualTo("k14");
+        assertThat(drawing.element("cell-2-7")).isNull();
+        assertThat(drawing.element("cell-2-10")).isNull();
+        assertThat(element(drawing, "cell-2-8").text()).isEqualTo("k14");
         double pitch =
-                fact(drawing, "cell-2-9").bounds().x() - fact(drawing, "cell-2-8").bounds().x();
-        assertThat(fact(drawing, "cell-2-8").bounds().x() - fact(drawing, "cell-2-6").bounds().x())
+                element(drawing, "cell-2-9").bounds().x() - element(drawing, "cell-2-8").bounds().x();
+        assertThat(element(drawing, "cell-2-8").bounds().x() - element(drawing, "cell-2-6").bounds().x())
                 .isEqualTo(2 * pitch);
         assertThat(texts(drawing, "remark-").getFirst()).startsWith("4 offsets are empty here");
     }
@@ -151,16 +151,16 @@ class LogsFactsTest {
     @Test
     void duplicateSaysTwice() {
         Drawing drawing = draw("duplicate");
-        assertThat(fact(drawing, "cell-2-6").state()).isEqualTo("DUPLICATE");
-        assertThat(fact(drawing, "cell-2-7").state()).isEqualTo("DUPLICATE");
+        assertThat(element(drawing, "cell-2-6").state()).isEqualTo("DUPLICATE");
+        assertThat(element(drawing, "cell-2-7").state()).isEqualTo("DUPLICATE");
         assertThat(drawing.labels()).extracting(Shape.Label::text).contains("×2");
     }
 
     @Test
     void downBrokersLogIsAsItWasAndSaysThatItWasNotRead() {
         Drawing drawing = draw("nobody-leads");
-        assertThat(fact(drawing, "log-2").state()).isEqualTo("DOWN");
-        assertThat(fact(drawing, "cell-2-29").tip()).contains("before the broker went down");
+        assertThat(element(drawing, "log-2").state()).isEqualTo("DOWN");
+        assertThat(element(drawing, "cell-2-29").tip()).contains("before the broker went down");
         assertThat(texts(drawing, "remark-"))
                 .containsExactly("No leader: no replica that can lead is running.");
         assertThat(drawing.labels())
@@ -175,14 +175,14 @@ class LogsFactsTest {
         Exhibit exhibit = exhibit("behind");
         DrawingSource view = Fx.on(() -> exhibit.source().get());
         Drawing before = draw(view, exhibit);
-        assertThat(fact(before, "offset-35").state()).isEqualTo("PLAIN");
+        assertThat(element(before, "offset-35").state()).isEqualTo("PLAIN");
 
-        boolean taken = Fx.on(() -> view.pressed(fact(before, "record-35")));
+        boolean taken = Fx.on(() -> view.pressed(element(before, "record-35")));
         assertThat(taken).isTrue();
-        assertThat(fact(draw(view, exhibit), "offset-35").state()).isEqualTo("CHOSEN");
-        Fx.on(() -> view.pressed(fact(before, "cell-2-35")));
-        assertThat(fact(draw(view, exhibit), "offset-35").state()).isEqualTo("PLAIN");
-        boolean others = Fx.on(() -> view.pressed(fact(before, "log-2")));
+        assertThat(element(draw(view, exhibit), "offset-35").state()).isEqualTo("CHOSEN");
+        Fx.on(() -> view.pressed(element(before, "cell-2-35")));
+        assertThat(element(draw(view, exhibit), "offset-35").state()).isEqualTo("PLAIN");
+        boolean others = Fx.on(() -> view.pressed(element(before, "log-2")));
         assertThat(others).as("a broker's name selects the replica").isFalse();
     }
 
@@ -190,17 +190,17 @@ class LogsFactsTest {
     void followsTheEndUntilSomebodyScrollsBack() {
         Exhibit exhibit = exhibit("unclean-election");
         DrawingSource view = Fx.on(() -> exhibit.source().get());
-        assertThat(draw(view, exhibit).fact("offset-1035")).isNotNull();
+        assertThat(draw(view, exhibit).element("offset-1035")).isNotNull();
         move(view, Gesture.Kind.HOME, 0, 0);
         Drawing start = draw(view, exhibit);
-        assertThat(start.fact("offset-0")).isNotNull();
-        assertThat(start.fact("offset-1035")).isNull();
+        assertThat(start.element("offset-0")).isNotNull();
+        assertThat(start.element("offset-1035")).isNull();
         assertThat(texts(start, "line-0")).containsExactly("log start 0");
         move(view, Gesture.Kind.SCROLL, -400, 0);
-        assertThat(draw(view, exhibit).fact("cell-1-10")).isNotNull();
-        assertThat(draw(view, exhibit).fact("cell-1-9")).isNull();
+        assertThat(draw(view, exhibit).element("cell-1-10")).isNotNull();
+        assertThat(draw(view, exhibit).element("cell-1-9")).isNull();
         move(view, Gesture.Kind.END, 0, 0);
-        assertThat(draw(view, exhibit).fact("offset-1035")).isNotNull();
+        assertThat(draw(view, exhibit).element("offset-1035")).isNotNull();
     }
 
     @Test
@@ -223,7 +223,7 @@ class LogsFactsTest {
     }
 
     private static long keysOnCells(Drawing drawing) {
-        double right = fact(drawing, "offset-1030").bounds().right();
+        double right = element(drawing, "offset-1030").bounds().right();
         return drawing.labels().stream()
                 .filter(label -> label.text().matches("k\\d+") && label.box().x() < right)
                 .count();
