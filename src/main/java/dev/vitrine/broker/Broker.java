@@ -108,7 +108,8 @@ public final class Broker implements Node {
                             !metadata.recovery().cuts().isEmpty());
             connections.serve(
                     Listener.BROKER,
-                    role.handlers(controller, quorum, () -> connections.facts(Listener.BROKER)));
+                    role.handlers(
+                            controller, quorum, () -> connections.supportedApis(Listener.BROKER)));
         } else {
             this.role = null;
         }
@@ -125,7 +126,8 @@ public final class Broker implements Node {
                 DescribeClusterApi.ofControllers(
                         config.clusterId(), config.voters(), quorum::leader));
         handlers.add(
-                ApiVersionsApi.ofController(() -> connections.facts(Listener.CONTROLLER), image));
+                ApiVersionsApi.ofController(
+                        () -> connections.supportedApis(Listener.CONTROLLER), image));
         return handlers;
     }
 
@@ -274,8 +276,8 @@ public final class Broker implements Node {
     // ---- inspection ----------------------------------------------------------------------------
 
     /// The APIs that this node serves on a listener.
-    List<ApiSupport> facts(Listener listener) {
-        return connections.facts(listener);
+    List<ApiSupport> supportedApis(Listener listener) {
+        return connections.supportedApis(listener);
     }
 
     /// Whether this node serves clients, and has replicas still to open or to lead for metadata

@@ -77,7 +77,7 @@ final class Connections implements ApiRequest.Answer {
     }
 
     /// The APIs that a listener serves.
-    List<ApiSupport> facts(Listener listener) {
+    List<ApiSupport> supportedApis(Listener listener) {
         return handlersOf(listener).values().stream().map(Handler::support).toList();
     }
 

@@ -27,8 +27,8 @@ final class ProtocolPage {
         this.ofControllers = byApi(ofControllers);
     }
 
-    private static Map<ApiKeys, ApiSupport> byApi(List<ApiSupport> facts) {
-        return facts.stream()
+    private static Map<ApiKeys, ApiSupport> byApi(List<ApiSupport> apis) {
+        return apis.stream()
                 .collect(
                         Collectors.toMap(
                                 ApiSupport::api,

@@ -52,7 +52,9 @@ class ProtocolPageTest {
     @Test
     void thePageSaysWhatTheHandlersSay() throws IOException {
         String page =
-                new ProtocolPage(node.facts(Listener.BROKER), node.facts(Listener.CONTROLLER))
+                new ProtocolPage(
+                                node.supportedApis(Listener.BROKER),
+                                node.supportedApis(Listener.CONTROLLER))
                         .text();
         if ("write".equals(System.getProperty("protocol"))) {
             Files.writeString(PAGE, page);
@@ -66,7 +68,7 @@ class ProtocolPageTest {
     void everyHandlerIsServed() throws IOException {
         Set<String> served =
                 Stream.of(Listener.values())
-                        .flatMap(listener -> node.facts(listener).stream())
+                        .flatMap(listener -> node.supportedApis(listener).stream())
                         .map(support -> support.api().name)
                         .collect(Collectors.toSet());
         try (Stream<Path> files = Files.list(Path.of("src/main/java/dev/vitrine/broker/api"))) {
@@ -81,7 +83,7 @@ class ProtocolPageTest {
     @Test
     void noHandlerClaimsAVersionThatKafkaDoesNotHave() {
         for (Listener listener : Listener.values()) {
-            assertThat(node.facts(listener))
+            assertThat(node.supportedApis(listener))
                     .allSatisfy(support -> {
                         ApiKeys api = support.api();
                         assertThat(support.min()).isGreaterThanOrEqualTo(api.oldestVersion());
@@ -93,7 +95,7 @@ class ProtocolPageTest {
     @Test
     void whatIsSimplifiedSaysHow() {
         for (Listener listener : Listener.values()) {
-            assertThat(node.facts(listener))
+            assertThat(node.supportedApis(listener))
                     .filteredOn(support -> support.standing() == ApiSupport.Standing.SIMPLIFIED)
                     .allSatisfy(support -> assertThat(support.notes()).isNotEmpty());
         }

@@ -82,7 +82,8 @@ final class DiagnosticsJourneyTest {
                     .hasSize(12)
                     .extracting(DrawnElement::state)
                     .isSubsetOf("HOLDS", "NOT_CHECKED");
-            assertThat(Fx.on(() -> lensElement(open, "check-one-leader").state())).isEqualTo("HOLDS");
+            assertThat(Fx.on(() -> lensElement(open, "check-one-leader").state()))
+                    .isEqualTo("HOLDS");
 
             open.robot.clickOn("#tab-quorum");
             Await.until(

@@ -34,7 +34,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// After a storm of faults, at rest, every element on the stage is what an outside admin client says.
+/// After a storm of faults, at rest, every element on the stage is what an outside admin client
+/// says.
 @Tag("slow")
 final class StormTruthTest {
     private static final int PARTITIONS = 4;

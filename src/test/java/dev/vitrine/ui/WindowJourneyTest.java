@@ -34,7 +34,8 @@ final class WindowJourneyTest {
         Await.until("records acknowledged", () -> acknowledged() >= 10);
 
         int leader = open.partition("orders", 0).leader();
-        open.awaitElement("replica-orders-0@" + leader, element -> element.state().equals("LEADER"));
+        open.awaitElement(
+                "replica-orders-0@" + leader, element -> element.state().equals("LEADER"));
 
         open.clickBroker(leader);
         Await.until("the inspector shows it", () -> titleIs("Broker " + leader));

@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 ///
 /// - STALE_BROKER_EPOCH if the sender is not the registered process of this broker.
 public final class AllocateProducerIdsApi implements Handler {
-    public static final ApiSupport FACTS = ApiSupport.real(ApiKeys.ALLOCATE_PRODUCER_IDS, 0, 0);
+    public static final ApiSupport SUPPORT = ApiSupport.real(ApiKeys.ALLOCATE_PRODUCER_IDS, 0, 0);
 
     private final Controller controller;
 
@@ -23,7 +23,7 @@ public final class AllocateProducerIdsApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

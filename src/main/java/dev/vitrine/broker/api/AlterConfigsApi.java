@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /// - A resource that occurs twice is rejected (INVALID_REQUEST). Kafka 4.4 fails internally in this
 ///   case and never answers.
 public final class AlterConfigsApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(
                     ApiKeys.ALTER_CONFIGS,
                     0,
@@ -27,7 +27,7 @@ public final class AlterConfigsApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.List;
 /// - Left out: the recovery state after an unclean election. Recovery ends as soon as it begins, so
 ///   a leader that reports that it is still recovering gets INVALID_REQUEST.
 public final class AlterPartitionApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(
                     ApiKeys.ALTER_PARTITION,
                     2,
@@ -38,7 +38,7 @@ public final class AlterPartitionApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

@@ -29,7 +29,7 @@ import java.util.List;
 /// - An error of the whole request is repeated for each partition.
 /// - Replicas are copied as fast as followers fetch: throttles can be set and have no effect.
 public final class AlterPartitionReassignmentsApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(
                     ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 0, 1, "throttles have no effect");
 
@@ -41,7 +41,7 @@ public final class AlterPartitionReassignmentsApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

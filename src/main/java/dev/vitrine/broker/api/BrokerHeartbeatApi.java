@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 ///   changes that moved its leaderships.
 /// - Left out: offline and cordoned log directories are ignored.
 public final class BrokerHeartbeatApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(ApiKeys.BROKER_HEARTBEAT, 0, 2, "log directories are ignored");
 
     private final Controller controller;
@@ -27,7 +27,7 @@ public final class BrokerHeartbeatApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 /// - The broker epoch is the offset of the registration's record.
 /// - Left out: all listeners except the first.
 public final class BrokerRegistrationApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(ApiKeys.BROKER_REGISTRATION, 0, 4, "one listener");
 
     private final Controller controller;
@@ -32,7 +32,7 @@ public final class BrokerRegistrationApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.List;
 ///   partitions.
 /// - Left out: controller mutation quotas.
 public final class CreatePartitionsApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(ApiKeys.CREATE_PARTITIONS, 0, 3, "no quotas");
 
     private final Controller controller;
@@ -34,7 +34,7 @@ public final class CreatePartitionsApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 ///   does not know are INVALID_CONFIG. A setting that comes from any broker setting is reported as
 ///   static.
 public final class CreateTopicsApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(
                     ApiKeys.CREATE_TOPICS,
                     2,
@@ -53,7 +53,7 @@ public final class CreateTopicsApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

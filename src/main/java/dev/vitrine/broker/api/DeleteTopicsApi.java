@@ -26,7 +26,7 @@ import java.util.List;
 ///   of it.
 /// - Left out: controller mutation quotas (KIP-599).
 public final class DeleteTopicsApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(ApiKeys.DELETE_TOPICS, 1, 6, "no quotas");
 
     private final Controller controller;
@@ -37,7 +37,7 @@ public final class DeleteTopicsApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

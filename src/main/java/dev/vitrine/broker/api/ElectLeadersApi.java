@@ -28,7 +28,7 @@ import java.util.List;
 ///   the partitions that needed an election.
 /// - Version 0 has only preferred elections and no error for the whole request.
 public final class ElectLeadersApi implements Handler {
-    public static final ApiSupport FACTS = ApiSupport.real(ApiKeys.ELECT_LEADERS, 0, 2);
+    public static final ApiSupport SUPPORT = ApiSupport.real(ApiKeys.ELECT_LEADERS, 0, 2);
 
     private static final byte PREFERRED = 0;
     private static final byte UNCLEAN = 1;
@@ -41,7 +41,7 @@ public final class ElectLeadersApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 ///   name is INVALID_CONFIG, as in a Kafka without log4j; settings that the engine does not use are
 ///   stored and returned, and have no effect.
 public final class IncrementalAlterConfigsApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.simplified(
                     ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                     0,
@@ -35,7 +35,7 @@ public final class IncrementalAlterConfigsApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.Map;
 /// ListPartitionReassignments (KIP-455): the partitions whose replicas are being moved, of those in
 /// the request or of all. Partitions that are not being moved or do not exist are left out.
 public final class ListPartitionReassignmentsApi implements Handler {
-    public static final ApiSupport FACTS =
+    public static final ApiSupport SUPPORT =
             ApiSupport.real(ApiKeys.LIST_PARTITION_REASSIGNMENTS, 0, 0);
 
     private final Controller controller;
@@ -33,7 +33,7 @@ public final class ListPartitionReassignmentsApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

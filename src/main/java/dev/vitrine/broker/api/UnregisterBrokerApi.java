@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 ///
 /// - BROKER_ID_NOT_REGISTERED when no broker with that id is registered.
 public final class UnregisterBrokerApi implements Handler {
-    public static final ApiSupport FACTS = ApiSupport.real(ApiKeys.UNREGISTER_BROKER, 0, 0);
+    public static final ApiSupport SUPPORT = ApiSupport.real(ApiKeys.UNREGISTER_BROKER, 0, 0);
 
     private final Controller controller;
 
@@ -24,7 +24,7 @@ public final class UnregisterBrokerApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

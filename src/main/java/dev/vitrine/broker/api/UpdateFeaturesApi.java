@@ -26,7 +26,7 @@ import java.util.Map;
 ///   request says.
 /// - The request's timeout is ignored, as in Kafka.
 public final class UpdateFeaturesApi implements Handler {
-    public static final ApiSupport FACTS = ApiSupport.real(ApiKeys.UPDATE_FEATURES, 0, 2);
+    public static final ApiSupport SUPPORT = ApiSupport.real(ApiKeys.UPDATE_FEATURES, 0, 2);
 
     private final Controller controller;
 
@@ -36,7 +36,7 @@ public final class UpdateFeaturesApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return FACTS;
+        return SUPPORT;
     }
 
     @Override

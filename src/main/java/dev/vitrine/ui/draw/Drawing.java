@@ -9,7 +9,8 @@ import java.util.List;
 /// @param width in pixels at 100 %
 /// @param shapes to paint, in order
 /// @param elements what the shapes show; where two overlap, the later one is on top
-public record Drawing(double width, double height, List<Shape> shapes, List<DrawnElement> elements) {
+public record Drawing(
+        double width, double height, List<Shape> shapes, List<DrawnElement> elements) {
     public static final Drawing EMPTY = new Drawing(0, 0, List.of(), List.of());
 
     /// The topmost element at a point.

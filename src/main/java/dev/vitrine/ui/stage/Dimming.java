@@ -68,7 +68,10 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
             bright.add(box);
         }
         if (!bright.isEmpty()) {
-            elements.stream().filter(Pulsing::isOfTurn).map(DrawnElement::bounds).forEach(bright::add);
+            elements.stream()
+                    .filter(Pulsing::isOfTurn)
+                    .map(DrawnElement::bounds)
+                    .forEach(bright::add);
         }
         return new Dimming(bright, grounds);
     }

@@ -26,14 +26,16 @@ final class Rings {
     private Rings() {}
 
     /// @param elements all those of the drawing
-    static void draw(DrawingBuilder drawing, List<DrawnElement> elements, List<Subject> pointedOut) {
+    static void draw(
+            DrawingBuilder drawing, List<DrawnElement> elements, List<Subject> pointedOut) {
         for (Subject thing : pointedOut) {
             parts(thing, elements).forEach((id, parts) -> ring(drawing, id, parts));
         }
     }
 
     /// The elements that share a ring, by the ring's id.
-    private static Map<String, List<DrawnElement>> parts(Subject thing, List<DrawnElement> elements) {
+    private static Map<String, List<DrawnElement>> parts(
+            Subject thing, List<DrawnElement> elements) {
         Map<String, List<DrawnElement>> parts = new LinkedHashMap<>();
         for (DrawnElement element : elements) {
             if (isThing(element) && thing.equals(element.subject())) {

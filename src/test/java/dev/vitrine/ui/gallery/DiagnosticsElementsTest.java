@@ -63,7 +63,9 @@ final class DiagnosticsElementsTest {
         assertThat(element(drawing, "quorum-state").text())
                 .isEqualTo("active controller: broker 2, epoch 4");
         assertThat(element(drawing, "voter-1").state()).isEqualTo("DOWN");
-        assertThat(element(drawing, "voter-1").tip()).contains("Fenced").contains("6 records behind");
+        assertThat(element(drawing, "voter-1").tip())
+                .contains("Fenced")
+                .contains("6 records behind");
         assertThat(element(drawing, "voter-2").state()).isEqualTo("LEADER");
         assertThat(element(drawing, "voter-3").tip())
                 .contains("log end 13, high watermark 12")
@@ -192,7 +194,9 @@ final class DiagnosticsElementsTest {
         assertThat(elements.getFirst().text()).isEqualTo("nothing acknowledged is lost");
         assertThat(elements.getFirst().state()).isEqualTo("HOLDS");
         assertThat(elements.getFirst().tip()).contains("3 skipped");
-        assertThat(elements.subList(1, 4)).extracting(DrawnElement::state).containsOnly("NOT_CHECKED");
+        assertThat(elements.subList(1, 4))
+                .extracting(DrawnElement::state)
+                .containsOnly("NOT_CHECKED");
         assertThat(elements.get(3).text())
                 .isEqualTo(
                         "orders-0 is no longer checked, because the disks of brokers 2 and 3 lost"
@@ -257,7 +261,8 @@ final class DiagnosticsElementsTest {
         Exhibit exhibit = exhibit("metrics-strip");
         MetricStrip strip = new MetricStrip(_ -> {}, () -> {});
         Drawing drawing = draw(strip, exhibit, null, 900, MetricStrip.HEIGHT);
-        assertThat(element(drawing, "metric-UnderReplicatedPartitions").state()).isEqualTo("WARNING");
+        assertThat(element(drawing, "metric-UnderReplicatedPartitions").state())
+                .isEqualTo("WARNING");
         assertThat(element(drawing, "metric-UnderReplicatedPartitions").tip())
                 .contains("kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions")
                 .contains("Last changed by: orders-");

@@ -101,7 +101,8 @@ class LagWithoutACommitTest {
     @Test
     void nothingCommittedIsSaidEverywhere() {
         Drawing stage = draw(new StageLayout());
-        assertThat(element(stage, "group-billing").tip()).endsWith("lag –, no offset committed yet");
+        assertThat(element(stage, "group-billing").tip())
+                .endsWith("lag –, no offset committed yet");
         assertThat(element(stage, "member-" + MEMBER.memberId()).tip())
                 .endsWith("lag –, no offset committed yet");
         assertThat(element(stage, "chip-billing-orders-0").tip())

@@ -142,8 +142,11 @@ class LogsElementsTest {
         assertThat(drawing.element("cell-2-10")).isNull();
         assertThat(element(drawing, "cell-2-8").text()).isEqualTo("k14");
         double pitch =
-                element(drawing, "cell-2-9").bounds().x() - element(drawing, "cell-2-8").bounds().x();
-        assertThat(element(drawing, "cell-2-8").bounds().x() - element(drawing, "cell-2-6").bounds().x())
+                element(drawing, "cell-2-9").bounds().x()
+                        - element(drawing, "cell-2-8").bounds().x();
+        assertThat(
+                        element(drawing, "cell-2-8").bounds().x()
+                                - element(drawing, "cell-2-6").bounds().x())
                 .isEqualTo(2 * pitch);
         assertThat(texts(drawing, "remark-").getFirst()).startsWith("4 offsets are empty here");
     }

@@ -70,7 +70,8 @@ class TimelineViewTest {
         assertThat(element(drawing, "line-node-1").state()).isEqualTo("RUNNING");
         assertThat(element(drawing, "line-client-checkout").subject())
                 .isEqualTo(new Subject.OfClient("checkout"));
-        assertThat(element(drawing, "line-group-billing").role()).isEqualTo(DrawnElement.Role.GROUP);
+        assertThat(element(drawing, "line-group-billing").role())
+                .isEqualTo(DrawnElement.Role.GROUP);
         assertThat(drawing.labels())
                 .extracting(Shape.Label::text)
                 .contains(

@@ -218,7 +218,8 @@ class BrokerCardsTest {
     void badgesLieBesideOneAnotherAndTheButtons(
             String name, ZoomLevel level, double width, double height) {
         Drawing drawing = draw(name, level, width, height);
-        List<DrawnElement> heads = new ArrayList<>(Stages.elements(drawing, DrawnElement.Role.BADGE));
+        List<DrawnElement> heads =
+                new ArrayList<>(Stages.elements(drawing, DrawnElement.Role.BADGE));
         heads.addAll(Stages.elements(drawing, DrawnElement.Role.BUTTON));
         assertThat(meeting(heads, heads)).isEmpty();
     }

@@ -239,6 +239,7 @@ class RecordCellsTest {
         stage.zoom(1);
         Drawing near = draw(stage, exhibit);
         assertThat(stage.level()).isEqualTo(ZoomLevel.RECORDS);
-        assertThat(Objects.requireNonNull(near.element("cell-orders-0@3-14")).text()).isEqualTo("Ben");
+        assertThat(Objects.requireNonNull(near.element("cell-orders-0@3-14")).text())
+                .isEqualTo("Ben");
     }
 }

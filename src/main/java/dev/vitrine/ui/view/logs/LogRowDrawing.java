@@ -331,7 +331,8 @@ final class LogRowDrawing {
         }
     }
 
-    private void element(String id, long offset, String text, String state, String tip, Box bounds) {
+    private void element(
+            String id, long offset, String text, String state, String tip, Box bounds) {
         drawing.add(
                 new DrawnElement(id, DrawnElement.Role.RECORD, text, state, tip, bounds)
                         .with(new RecordOffset(offset)));
