@@ -179,6 +179,13 @@ final class ArchitectureTest {
     }
 
     @Test
+    void runsAndTheirPlayerNeedNoWindow() {
+        String reason = "serve, play and tests use them without a display";
+        check(none("dev.vitrine.run..", reason, "javafx..", "dev.vitrine.ui.."));
+        check(none("dev.vitrine.player..", reason, "javafx..", "dev.vitrine.ui.."));
+    }
+
+    @Test
     void packagesHaveNoCycles() {
         check(
                 slices().matching("dev.vitrine.(*)..")
@@ -228,7 +235,8 @@ final class ArchitectureTest {
     @Test
     void everyPackageInARuleHasClasses() {
         Stream<String> others =
-                Stream.of("live", "sim", "ui").map(name -> "dev.vitrine." + name + "..");
+                Stream.of("live", "sim", "run", "player", "ui")
+                        .map(name -> "dev.vitrine." + name + "..");
         assertThat(Stream.concat(Stream.of(ENGINE), others))
                 .allSatisfy(room -> assertThat(CLASSES.that(resideInAPackage(room))).isNotEmpty());
     }

@@ -158,7 +158,7 @@ final class Play implements Callable<Integer> {
         TimingPreset chosen = timings == null ? parsed.timings() : timings;
         text.open(parsed, chosen.word());
         Player player = Player.open(parsed, chosen, hub, adjust);
-        player.cluster().clock().setSlowdown(slowdown());
+        player.run().cluster().clock().setSlowdown(slowdown());
         player.setHurrying(speed == null);
         player.setWaitMsMax(patience * 1_000L);
         return player;

@@ -10,8 +10,8 @@ import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.DilatableClock;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.recording.Recorder;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionExecutor;
-import dev.vitrine.run.action.ClusterLogs;
 import dev.vitrine.workload.Auditor;
 import dev.vitrine.workload.Workload;
 import dev.vitrine.workload.WorkloadException;
@@ -138,23 +138,24 @@ final class Serve implements Callable<Integer> {
                         .withRacks(racks);
         EventHub hub = new EventHub();
         try (Recorder recorder = record == null ? null : Recorder.begin(record, hub, this::warn);
-                Cluster cluster =
-                        Cluster.start(
+                LiveRun run =
+                        LiveRun.start(
                                 Optional.ofNullable(data).map(config::withDataDir).orElse(config),
+                                TimingPreset.PRODUCTION,
                                 hub);
-                Workload workload = new Workload(cluster::bootstrap, cluster.clientClock(), hub);
-                Auditor auditor = recorder == null ? null : record(recorder, cluster, workload)) {
+                // The clients end cleanly even if the data is not kept.
+                Workload clients = run.workload();
+                Auditor auditor = recorder == null ? null : record(recorder, run)) {
+            Cluster cluster = run.cluster();
             cluster.notices().forEach(this::warn);
             for (String name : config.settingsWithoutEffect()) {
                 warn(name + " is a Kafka setting that has no effect in Vitrine");
             }
             cluster.awaitReady(READY_MAX);
             out.println("READY bootstrap=" + cluster.bootstrap());
-            ActionExecutor executor =
-                    new ActionExecutor(cluster, workload, TimingPreset.PRODUCTION);
             Thread.ofVirtual()
                     .name("actions")
-                    .start(() -> readActions(executor, cluster.clock(), out));
+                    .start(() -> readActions(run.executor(), cluster.clock(), out));
             Runtime.getRuntime().addShutdownHook(new Thread(this::quit, "vitrine-quit"));
             quit.await();
             return 0;
@@ -166,11 +167,11 @@ final class Serve implements Callable<Integer> {
     /// Records everything that is not in the events: frames, record batches and the ledger.
     ///
     /// @return the auditor, which finds lost records for the ledger
-    private static Auditor record(Recorder to, Cluster cluster, Workload workload) {
-        cluster.keepFrames(true);
-        cluster.captureBytes(to::add);
-        workload.journal(to::add);
-        Auditor auditor = new Auditor(workload, new ClusterLogs(cluster, workload));
+    private static Auditor record(Recorder to, LiveRun run) {
+        run.cluster().keepFrames(true);
+        run.cluster().captureBytes(to::add);
+        run.workload().journal(to::add);
+        Auditor auditor = run.startAuditor();
         to.show(auditor::observe);
         return auditor;
     }

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 
 /// A lesson from a file: parsed, checked and ready for a `Player`.
 ///
-/// @param id the file's name without `.json`; empty for free play
+/// @param id the file's name without `.json`; empty for a lesson that has no file
 /// @param level `first steps`, `basics` or `advanced`
 /// @param tags words for the search
 /// @param watchFor what the student should look at, as a sentence; may be empty
@@ -68,7 +68,13 @@ public record Lesson(
             List<String> racks,
             Map<String, String> settings,
             List<TopicPlan> topics,
-            Clients clients) {}
+            Clients clients) {
+        /// Brokers that are controllers too, without topics and clients.
+        public static Topology ofBrokers(int brokers, Map<String, String> settings) {
+            return new Topology(
+                    brokers, 0, List.of(), settings, List.of(), new Clients(List.of(), List.of()));
+        }
+    }
 
     /// @param replicas the brokers that hold each partition, the preferred leader first; empty if
     ///   the controller chooses
@@ -200,30 +206,6 @@ public record Lesson(
         }
     }
 
-    /// A cluster without steps, for free play.
-    ///
-    /// @param settings settings of the brokers
-    public static Lesson ofFreePlay(int brokers, Map<String, String> settings) {
-        return new Lesson(
-                "",
-                "Free play",
-                "A cluster in which only you make things happen.",
-                "Watch how the cluster reacts to what you do.",
-                "basics",
-                List.of(),
-                TimingPreset.CLASSROOM,
-                new Topology(
-                        brokers,
-                        0,
-                        List.of(),
-                        settings,
-                        List.of(),
-                        new Clients(List.of(), List.of())),
-                List.of(),
-                0,
-                null);
-    }
-
     /// This lesson with other chapters.
     public Lesson withChapters(List<Chapter> others) {
         return new Lesson(
@@ -266,10 +248,6 @@ public record Lesson(
                         topology.topics.stream().map(each -> each.placedAsIn(snapshot)).toList(),
                         topology.clients);
         return withTopology(placedTopology).withChapters(placed);
-    }
-
-    public boolean isLesson() {
-        return !id.isEmpty();
     }
 
     public boolean isChallenge() {

@@ -21,8 +21,8 @@ import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
-import dev.vitrine.live.Role;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.workload.Workload;
@@ -32,7 +32,6 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +41,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Plays a lesson: starts its cluster, runs its actions, waits for its conditions and checks its
-/// facts. It works in the same way with and without a window.
+/// Plays a lesson on a [LiveRun]: runs its actions, waits for its conditions and checks its facts.
+/// It works in the same way with and without a window.
 ///
 /// ```text
 /// open ──► play ──► close          a lesson is played again with another player
@@ -53,17 +52,12 @@ import java.util.function.UnaryOperator;
 /// after the lesson.
 public final class Player implements AutoCloseable {
     private final Lesson lesson;
-    private final TimingPreset timings;
+    private final LiveRun run;
     private final Cluster cluster;
-    private final Workload workload;
-    private final ActionExecutor executor;
     private final ClusterObserver observer;
     private final ActionRunner runner;
     private final Repairs repairs;
     private final StepActions stepActions;
-
-    /// Whether the data of the cluster is kept after its end.
-    private final boolean isStored;
 
     /// Null for a lesson of steps.
     private final @Nullable ChallengeRun challenge;
@@ -72,18 +66,12 @@ public final class Player implements AutoCloseable {
     private final Map<String, String> answers = new TreeMap<>();
     private long waitMsMax = Wait.WITHIN_MS_MAX;
 
-    private Player(
-            Lesson lesson,
-            TimingPreset timings,
-            SnapshotFeed feed,
-            Cluster cluster,
-            boolean isStored) {
-        this.isStored = isStored;
+    private Player(Lesson lesson, LiveRun run, SnapshotFeed feed) {
         this.lesson = lesson;
-        this.timings = timings;
-        this.cluster = cluster;
-        this.workload = new Workload(cluster::bootstrap, cluster.clientClock(), cluster.hub());
-        this.executor = new ActionExecutor(cluster, workload, timings);
+        this.run = run;
+        this.cluster = run.cluster();
+        Workload workload = run.workload();
+        ActionExecutor executor = run.executor();
         this.observer = new ClusterObserver(feed, cluster, workload);
         ActionLog actionLog = executor.actionLog();
         ScriptedState script = new ScriptedState(cluster, workload);
@@ -98,7 +86,7 @@ public final class Player implements AutoCloseable {
                         ? null
                         : new ChallengeRun(
                                 lesson.challenge(),
-                                timings,
+                                run.timings(),
                                 cluster,
                                 workload,
                                 executor,
@@ -117,58 +105,28 @@ public final class Player implements AutoCloseable {
             TimingPreset timings,
             EventHub hub,
             UnaryOperator<ClusterConfig> adjust) {
-        Map<String, String> settings = new TreeMap<>(timings.settings(TimingPreset.Where.BROKER));
-        settings.putAll(lesson.topology().settings());
-        ClusterConfig config =
-                adjust.apply(
-                        ClusterConfig.ofRoles(roles(lesson.topology()))
-                                .withRacks(lesson.topology().racks())
-                                .withSettings(settings));
+        ClusterConfig config = adjust.apply(LiveRun.config(lesson.topology(), timings));
         SnapshotFeed feed = new SnapshotFeed(hub);
         try {
-            return new Player(
-                    lesson,
-                    timings,
-                    feed,
-                    Cluster.start(config, hub),
-                    config.dataDir().isPresent());
+            return new Player(lesson, LiveRun.start(config, timings, hub), feed);
         } catch (RuntimeException e) {
             feed.close();
             throw e;
         }
     }
 
-    private static List<Role> roles(Lesson.Topology topology) {
-        Role ofBrokers = topology.controllers() == 0 ? Role.COMBINED : Role.BROKER;
-        List<Role> roles = new ArrayList<>(Collections.nCopies(topology.brokers(), ofBrokers));
-        roles.addAll(Collections.nCopies(topology.controllers(), Role.CONTROLLER));
-        return roles;
-    }
-
     public Lesson lesson() {
         return lesson;
     }
 
-    public TimingPreset timings() {
-        return timings;
-    }
-
-    public Cluster cluster() {
-        return cluster;
-    }
-
-    public Workload workload() {
-        return workload;
+    /// The user can act on it before, during and after the lesson.
+    public LiveRun run() {
+        return run;
     }
 
     /// The present state. Any thread may call until the lesson is over.
     public Snapshot now() {
         return observer.now();
-    }
-
-    /// Runs the actions of the user, before, during and after the lesson.
-    public ActionExecutor executor() {
-        return executor;
     }
 
     /// Limits all waits of the lesson, for tests in which it must fail.
@@ -231,7 +189,7 @@ public final class Player implements AutoCloseable {
         Outcome outcome =
                 new Outcome(
                         lesson.id(),
-                        timings,
+                        run.timings(),
                         List.copyOf(results),
                         new TreeMap<>(answers),
                         broken,
@@ -354,7 +312,7 @@ public final class Player implements AutoCloseable {
     }
 
     private void log(ActionLog.Entry entry) {
-        executor.actionLog().add(entry);
+        run.executor().actionLog().add(entry);
     }
 
     /// Null if there is no right answer even after a second attempt: the user has changed too much.
@@ -489,15 +447,7 @@ public final class Player implements AutoCloseable {
     /// Stops the clients and the cluster. A running lesson must be interrupted first.
     @Override
     public void close() {
-        if (isStored) {
-            // The last records and commits need brokers that answer.
-            cluster.clock().setSlowdown(1);
-            cluster.clock().resume();
-            workload.close();
-        } else {
-            workload.abort();
-        }
-        cluster.close();
+        run.close();
         observer.close();
     }
 }

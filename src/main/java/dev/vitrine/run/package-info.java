@@ -1,2 +1,3 @@
-/// The records of a run, read from a node or from a recording. `action` runs actions on a cluster.
+/// A run without a window. [LiveRun] is a running cluster with its clients, and `action` runs
+/// actions on it.
 package dev.vitrine.run;

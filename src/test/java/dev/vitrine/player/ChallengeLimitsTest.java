@@ -92,13 +92,13 @@ final class ChallengeLimitsTest {
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();
             // After the test everything is allowed.
-            player.executor().carryOut(new Action.Send("shop", 1, -1), false).join();
+            player.run().executor().carryOut(new Action.Send("shop", 1, -1), false).join();
         }
     }
 
     private static String refusal(Player player, Action action) {
         try {
-            player.executor().change(action).join();
+            player.run().executor().change(action).join();
             return "allowed: " + action.text();
         } catch (ClusterException e) {
             return String.valueOf(e.getMessage());
@@ -106,15 +106,15 @@ final class ChallengeLimitsTest {
     }
 
     private static void change(Player player) {
-        ActionExecutor executor = player.executor();
-        ProducerPlan shop = Objects.requireNonNull(player.workload().producerPlan("shop"));
+        ActionExecutor executor = player.run().executor();
+        ProducerPlan shop = Objects.requireNonNull(player.run().workload().producerPlan("shop"));
         assertRefused(executor, Action.of(new Fault.Kill(1, false)));
         assertRefused(executor, new Action.Send("shop", 1, -1));
         assertRefused(executor, new Action.StopClient("shop"));
         assertRefused(executor, new Action.StopClient("cook1"));
         assertRefused(executor, new Action.CreatePartitions("orders", 3, List.of()));
         assertRefused(executor, new Action.StartProducer(shop.withRecordsPerSecond(5)));
-        assertThat(player.workload().clients()).contains("shop");
+        assertThat(player.run().workload().clients()).contains("shop");
 
         executor.change(new Action.StartProducer(allAcks(shop))).join();
         executor.change(new Action.Configure(new Owner.Topic("orders"), "retention.ms", "5000"))

@@ -76,12 +76,12 @@ final class HurriedPlayerTest {
     }
 
     private long skippedMs() {
-        return player.cluster().clock().skippedMs();
+        return player.run().cluster().clock().skippedMs();
     }
 
     private void letTimePass() throws InterruptedException {
-        long endMs = player.cluster().clock().nowMs() + WAIT_MS;
-        while (player.cluster().clock().nowMs() < endMs) {
+        long endMs = player.run().cluster().clock().nowMs() + WAIT_MS;
+        while (player.run().cluster().clock().nowMs() < endMs) {
             player.awaitMore(WAIT_MS);
         }
     }
@@ -99,11 +99,11 @@ final class HurriedPlayerTest {
             assertThat(skippedMs()).isZero();
 
             player.setHurrying(true);
-            player.cluster().clock().setSlowdown(2);
+            player.run().cluster().clock().setSlowdown(2);
             letTimePass();
             assertThat(skippedMs()).isZero();
 
-            player.cluster().clock().setSlowdown(1);
+            player.run().cluster().clock().setSlowdown(1);
             awaitSkips();
         });
     }
@@ -112,7 +112,8 @@ final class HurriedPlayerTest {
     void noTimeIsSkippedWhileAnOutsideClientIsConnected() throws Exception {
         afterTheStep(() -> {
             player.setHurrying(true);
-            Admin outside = Admin.create(Map.of("bootstrap.servers", player.cluster().bootstrap()));
+            Admin outside =
+                    Admin.create(Map.of("bootstrap.servers", player.run().cluster().bootstrap()));
             try {
                 outside.describeCluster().clusterId().get();
                 letTimePass();

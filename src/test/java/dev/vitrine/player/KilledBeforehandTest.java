@@ -132,7 +132,8 @@ final class KilledBeforehandTest {
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player = Player.open(lesson, lesson.timings(), hub, config -> config);
                 ClusterObserver observer =
-                        new ClusterObserver(feed, player.cluster(), player.workload())) {
+                        new ClusterObserver(
+                                feed, player.run().cluster(), player.run().workload())) {
             Student student = new Student(lesson, moment, player, observer);
             Outcome outcome = player.play(student);
 
@@ -193,13 +194,16 @@ final class KilledBeforehandTest {
 
         private void kill(int node) throws InterruptedException {
             boolean isRunning =
-                    player.cluster().nodes().stream()
+                    player.run().cluster().nodes().stream()
                             .anyMatch(each ->
                                     each.node() == node
                                             && each.state() == NodeStatus.State.RUNNING);
             if (isRunning) {
                 heard.add("(kills " + node + ")");
-                player.executor().carryOut(Action.of(new Fault.Kill(node, false)), false).join();
+                player.run()
+                        .executor()
+                        .carryOut(Action.of(new Fault.Kill(node, false)), false)
+                        .join();
                 observer.await(now -> leadsNothing(now, node), EFFECT_MS_MAX);
             }
         }

@@ -126,7 +126,8 @@ final class PlayerTest {
                             new Audience() {
                                 @Override
                                 public void awaitContinue() {
-                                    player.executor()
+                                    player.run()
+                                            .executor()
                                             .carryOut(
                                                     Action.of(new TimeCommand.StandStill()), false);
                                 }
@@ -139,7 +140,8 @@ final class PlayerTest {
                                 @Override
                                 public void onStandstill() {
                                     told.add("time stands still");
-                                    player.executor()
+                                    player.run()
+                                            .executor()
                                             .carryOut(Action.of(new TimeCommand.GoOn()), false);
                                 }
                             });
@@ -237,7 +239,7 @@ final class PlayerTest {
                 Player.open(lesson, TimingPreset.CLASSROOM, new EventHub(), config -> config)) {
             assertThat(player.play(audience).broken()).isEmpty();
 
-            assertThat(player.cluster().records(1, "orders", 0, 0, 10).join().records())
+            assertThat(player.run().cluster().records(1, "orders", 0, 0, 10).join().records())
                     .extracting(
                             each -> new String(each.key().bytes(), StandardCharsets.UTF_8),
                             each -> new String(each.value().bytes(), StandardCharsets.UTF_8))

@@ -64,7 +64,7 @@ final class PlayerWithStudentTest {
         SnapshotFeed feed;
 
         void act(Action action) {
-            player.executor().carryOut(action, false).join();
+            player.run().executor().carryOut(action, false).join();
         }
 
         void kill(int broker) {
@@ -374,7 +374,8 @@ final class PlayerWithStudentTest {
                     public boolean awaitRepair(String missing, List<Action> repairs)
                             throws InterruptedException {
                         act(new Action.Send("shop", 1, 0));
-                        while (player.workload().ledger().produced("shop").acknowledged() == 0) {
+                        while (player.run().workload().ledger().produced("shop").acknowledged()
+                                == 0) {
                             feed.awaitMore(100);
                         }
                         return super.awaitRepair(missing, repairs);

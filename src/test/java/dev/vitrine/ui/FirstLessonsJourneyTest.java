@@ -65,7 +65,8 @@ final class FirstLessonsJourneyTest {
         try (OpenWindow open = openFirstLesson()) {
             Await.until("the lesson", () -> open.window().session() != null);
             LessonStudent student =
-                    new LessonStudent(open, true).early(open.session().player().lesson());
+                    new LessonStudent(open, true)
+                            .early(open.session().player().orElseThrow().lesson());
             Phase phase = student.playToItsEnd();
 
             assertFinished(open, phase);

@@ -45,7 +45,7 @@ final class LeavingTest {
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
 
     private static Session open(Lesson lesson) {
-        return Session.open(lesson, lesson.timings(), 0, null, new EventHub());
+        return Session.open(lesson, lesson.timings(), 0, new EventHub());
     }
 
     private static Session withOrders() {
@@ -80,7 +80,7 @@ final class LeavingTest {
     @ValueSource(strings = {"time pause", "pause 1"})
     void clientsThatWaitForAnAnswerDoNotDelayTheEnd(String fault) {
         Session session = withOrders();
-        Workload workload = session.player().workload();
+        Workload workload = session.run().workload();
         workload.startConsumer(ConsumerPlan.of("early", "kitchen", "orders"));
         workload.startProducer(ProducerPlan.of("shop", "orders"));
         workload.send("shop", 1);
@@ -97,7 +97,7 @@ final class LeavingTest {
     @Test
     void producerThatWaitsForItsIdCanBeStopped() {
         try (Session session = withOrders()) {
-            Workload workload = session.player().workload();
+            Workload workload = session.run().workload();
             session.cluster().clock().pause();
             startWaitingProducer(workload, "till");
 

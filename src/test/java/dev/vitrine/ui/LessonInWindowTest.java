@@ -41,7 +41,7 @@ final class LessonInWindowTest {
                     "free play again",
                     () ->
                             open.window().session() != null
-                                    && !open.window().session().player().lesson().isLesson());
+                                    && open.window().session().player().isEmpty());
         }
     }
 

@@ -83,7 +83,7 @@ final class LessonRecorder extends StepAudience {
         try (Subscription events = hub.open(EVENTS_MAX);
                 Recording recording = new Recording();
                 Player player = Player.open(lesson, lesson.timings(), hub, config -> config)) {
-            player.workload().journal(recording::add);
+            player.run().workload().journal(recording::add);
             LessonRecorder recorder = new LessonRecorder(player, events, recording);
             try {
                 player.play(recorder);
@@ -150,7 +150,7 @@ final class LessonRecorder extends StepAudience {
         return now.clients().stream()
                 .filter(ClientView::isHere)
                 .allMatch(client -> {
-                    long read = player.workload().ledger().consumed(client.name()).records();
+                    long read = player.run().workload().ledger().consumed(client.name()).records();
                     Consumed reported = client.consumed();
                     return read == 0 || (reported != null && reported.consumed() == read);
                 });
@@ -180,10 +180,11 @@ final class LessonRecorder extends StepAudience {
         long next = from;
         while (next < log.logEndOffset()) {
             LoggedRecords part =
-                    player.cluster()
+                    player.run()
+                            .cluster()
                             .records(log.node(), id.topic(), id.partition(), next, RECORDS_MAX)
                             .join();
-            rows.addAll(LogReadText.of(part, player.workload()::idOf).rows());
+            rows.addAll(LogReadText.of(part, player.run().workload()::idOf).rows());
             if (part.to() <= next) {
                 break;
             }

@@ -110,7 +110,7 @@ final class LessonStudent {
     }
 
     private boolean isPossible(Action action) {
-        List<String> running = open.session().player().workload().clients();
+        List<String> running = open.session().run().workload().clients();
         return switch (action) {
             case Action.StartConsumer(var plan) -> !running.contains(plan.name());
             case Action.StopClient(String client) -> running.contains(client);

@@ -56,15 +56,17 @@ public final class PictureRecorder implements Audience {
         try (Subscription events = hub.open(EVENTS_MAX);
                 Recording recording = new Recording();
                 Player player = Player.open(lesson, lesson.timings(), hub, config -> config)) {
-            player.workload().journal(recording::add);
+            player.run().workload().journal(recording::add);
             // The pictures show records, and no requests byte by byte.
-            player.cluster()
+            player.run()
+                    .cluster()
                     .captureBytes(bytes -> {
                         if (bytes instanceof CapturedBytes.Batches) {
                             recording.add(bytes);
                         }
                     });
-            PictureRecorder recorder = new PictureRecorder(player.workload(), events, recording);
+            PictureRecorder recorder =
+                    new PictureRecorder(player.run().workload(), events, recording);
             player.play(recorder);
             if (!recorder.broken.isEmpty() || events.isLost()) {
                 throw new IllegalStateException(lesson.id() + ": " + recorder.broken);

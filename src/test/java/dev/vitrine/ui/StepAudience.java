@@ -56,10 +56,11 @@ abstract class StepAudience implements Audience {
             List<LessonMoment.Log> logs) {
         int dot = number.indexOf('.');
         Map<String, List<ReceivedRecord>> received = new TreeMap<>();
-        for (String client : player.workload().clients()) {
+        for (String client : player.run().workload().clients()) {
             received.put(
                     client,
-                    player.workload()
+                    player.run()
+                            .workload()
                             .history()
                             .newest(client, Long.MAX_VALUE, ConsumerHistory.RECORDS_MAX));
         }

@@ -124,7 +124,7 @@ final class TimeJourneyTest {
         try (OpenWindow opened = OpenWindow.withOrders()) {
             open = opened;
             Session before = open.session();
-            assertThat(before.timings()).isEqualTo(TimingPreset.CLASSROOM);
+            assertThat(before.run().timings()).isEqualTo(TimingPreset.CLASSROOM);
             open.robot.clickOn("#timings");
             Await.until("the table", () -> scene("#timings-sheet").isVisible());
             open.robot.clickOn("#timings-production");
@@ -134,7 +134,7 @@ final class TimeJourneyTest {
                     "another cluster",
                     () -> open.window().session() != null && open.window().session() != before);
             assertThat(scene("#timings-sheet").isVisible()).isFalse();
-            assertThat(open.session().timings()).isEqualTo(TimingPreset.PRODUCTION);
+            assertThat(open.session().run().timings()).isEqualTo(TimingPreset.PRODUCTION);
         }
     }
 
@@ -155,7 +155,7 @@ final class TimeJourneyTest {
 
     /// Each is written down when it has begun.
     private int deeds() {
-        return open.session().player().executor().actionLog().until(Long.MAX_VALUE).size();
+        return open.session().run().executor().actionLog().until(Long.MAX_VALUE).size();
     }
 
     private long appended() {

@@ -62,7 +62,7 @@ class TransactionJourneyTest {
         Await.until(
                 "the producer has begun",
                 () ->
-                        open.session().player().workload().lastCall("checkout")
+                        open.session().run().workload().lastCall("checkout")
                                 == TransactionCall.BEGIN);
         open.robot.clickOn("#inspector-send-1");
     }

@@ -39,8 +39,9 @@ public final class LessonFromSession {
 
     private LessonFromSession() {}
 
-    /// @param beginning the lesson or free play at the start of the run; its steps count as
-    ///   actions, too
+    /// @param level as [Lesson#level]
+    /// @param topology the cluster at the start of the run
+    /// @param actionLog includes the actions of a lesson's steps
     /// @param timings the timings of the run
     /// @param untilMs later actions are left out
     /// @param past returns the state of the run at a time
@@ -48,7 +49,8 @@ public final class LessonFromSession {
     ///   a file
     public static String write(
             String title,
-            Lesson beginning,
+            String level,
+            Topology topology,
             TimingPreset timings,
             ActionLog actionLog,
             long untilMs,
@@ -60,20 +62,20 @@ public final class LessonFromSession {
         if (actionLog.fullAtMs() <= untilMs) {
             throw new IllegalArgumentException("the action log was already full at that point");
         }
-        Lesson bare =
+        Lesson replay = SessionReplay.of(bare(topology), actionLog, untilMs, past).lesson();
+        Lesson again =
                 new Lesson(
                         "",
                         title,
                         "Recorded in free play.",
                         WATCH,
-                        beginning.level(),
+                        level,
                         List.of(),
                         timings,
-                        bare(beginning.topology()),
-                        List.of(),
+                        replay.topology(),
+                        replay.chapters(),
                         0,
                         null);
-        Lesson again = SessionReplay.of(bare, actionLog, untilMs, past).lesson();
         String text = LessonWriter.write(describe(again, entries, untilMs, past));
         if (text.getBytes(StandardCharsets.UTF_8).length > LessonReader.FILE_BYTES_MAX) {
             throw new IllegalArgumentException("these are too many actions for one lesson");

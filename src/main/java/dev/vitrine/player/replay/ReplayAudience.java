@@ -150,7 +150,8 @@ public final class ReplayAudience extends ForwardingAudience {
     /// first run.
     private boolean isRepeated(Action action) {
         return !(action instanceof Action.Time(TimeCommand command))
-                || (command instanceof TimeCommand.GoOn && player.cluster().clock().isPaused());
+                || (command instanceof TimeCommand.GoOn
+                        && player.run().cluster().clock().isPaused());
     }
 
     private void finish() throws InterruptedException {

@@ -11,6 +11,8 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.StateComparison;
 import dev.vitrine.projection.snapshot.FrameTraffic;
@@ -67,7 +69,7 @@ public final class SessionReplay {
     private final Lesson lesson;
 
     private SessionReplay(
-            Lesson beginning, List<Done> entries, long untilMs, LongFunction<Snapshot> past) {
+            Topology topology, List<Done> entries, long untilMs, LongFunction<Snapshot> past) {
         this.past = past;
         this.then = past.apply(untilMs);
         for (int i = 0; i < entries.size(); i++) {
@@ -79,16 +81,28 @@ public final class SessionReplay {
             add(List.of(), then, LATE_MS);
         }
         Chapter replayed = new Chapter("Recorded actions", List.of(), List.copyOf(steps));
+        List<Chapter> chapters =
+                List.of(replayed, new Chapter("Continue", List.of(), List.of(lastStep())));
         this.lesson =
-                beginning.withChapters(
-                        List.of(replayed, new Chapter("Continue", List.of(), List.of(lastStep()))));
+                new Lesson(
+                        "",
+                        replayed.title(),
+                        "Recorded in free play.",
+                        "Watch how the cluster reaches the recorded state.",
+                        "basics",
+                        List.of(),
+                        TimingPreset.CLASSROOM,
+                        topology,
+                        chapters,
+                        0,
+                        null);
     }
 
-    /// @param beginning the lesson at the start of the run
+    /// @param topology the cluster at the start of the run
     /// @param past returns the state of the run at a time
     public static SessionReplay of(
-            Lesson beginning, ActionLog actionLog, long untilMs, LongFunction<Snapshot> past) {
-        return new SessionReplay(beginning, actionLog.actionsUntil(untilMs), untilMs, past);
+            Topology topology, ActionLog actionLog, long untilMs, LongFunction<Snapshot> past) {
+        return new SessionReplay(topology, actionLog.actionsUntil(untilMs), untilMs, past);
     }
 
     public Lesson lesson() {

@@ -67,7 +67,7 @@ final class ChallengePlay extends ForwardingAudience {
     /// The values that the settings have now, by [ChangeableSetting#key].
     Map<String, String> values() {
         ChallengeSettings known = settings;
-        return known == null ? Map.of() : known.values(session.player().now());
+        return known == null ? Map.of() : known.values(session.player().orElseThrow().now());
     }
 
     // ---- commands, on their thread -------------------------------------------------------------
@@ -76,7 +76,8 @@ final class ChallengePlay extends ForwardingAudience {
     void change(ChangeableSetting setting, String value) {
         ChallengeSettings known = settings;
         if (known != null) {
-            for (Action action : known.actions(setting, value, session.player().now())) {
+            for (Action action :
+                    known.actions(setting, value, session.player().orElseThrow().now())) {
                 session.change(action);
             }
         }

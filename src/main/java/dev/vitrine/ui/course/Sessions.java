@@ -3,6 +3,7 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Audience;
@@ -12,6 +13,7 @@ import dev.vitrine.player.replay.SessionReplay;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.draw.DrawingView;
@@ -39,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -164,24 +167,27 @@ public final class Sessions {
         lessonModel.leave();
         Path data = options.data();
         bar.breadcrumb(() -> data == null ? say("Free play") : say("Cluster in %s", data));
+        Topology topology = Session.freePlay(options.brokers());
+        TimingPreset timings = freePlay;
         replace(
-                Session.freePlay(options.brokers()),
-                freePlay,
+                hub -> Session.open(topology, timings, options.basePort(), data, hub),
                 null,
-                data,
-                started -> started.play(new FreePlay(null, this::showErrors), this::failed));
+                started -> {
+                    if (data == null) {
+                        keepScript(started, topology, null);
+                    }
+                    started.checkStart(
+                            why -> showError(say("The run stopped early: %s.", why)), this::failed);
+                });
     }
 
     private void failed(Throwable fault) {
         Platform.runLater(notifications::progressEnded);
-        showErrors(
-                List.of(say("The cluster stopped with an internal error: %s", fault.getMessage())));
+        showError(say("The cluster stopped with an internal error: %s", fault.getMessage()));
     }
 
-    private void showErrors(List<String> troubles) {
-        if (!troubles.isEmpty()) {
-            Platform.runLater(() -> notifications.error(String.join(" ", troubles)));
-        }
+    private void showError(String sentence) {
+        Platform.runLater(() -> notifications.error(sentence));
     }
 
     /// Plays a lesson.
@@ -255,11 +261,10 @@ public final class Sessions {
             BiFunction<Session, LessonPlay, Audience> audience) {
         lessonModel.begin(lesson.title(), lesson.watchFor(), List.of());
         replace(
-                lesson,
-                timings,
+                hub -> Session.open(lesson, timings, options.basePort(), hub),
                 origin,
-                null,
                 started -> {
+                    keepScript(started, lesson.topology(), lesson);
                     if (origin == null) {
                         started.cluster().clock().setSlowdown(options.slowdown());
                     }
@@ -297,7 +302,7 @@ public final class Sessions {
                     say(
                             "Go to an earlier moment first. A fork starts at the moment that is"
                                     + " shown."));
-        } else if (script != null && script.lesson().isChallenge()) {
+        } else if (script != null && script.lesson() != null && script.lesson().isChallenge()) {
             notifications.info(
                     say("A challenge can't be forked. Go back to the lesson and start over."));
         } else if (script == null) {
@@ -317,9 +322,10 @@ public final class Sessions {
         notifications.progress(goingBack(origin));
         Recording recording = origin.branch().recording();
         LongFunction<Snapshot> past = ms -> recording.at(recording.momentAt(ms));
-        if (script.lesson().isLesson()) {
+        Lesson played = script.lesson();
+        if (played != null) {
             ask(
-                    () -> script.lesson().placedAsIn(past.apply(origin.ms())),
+                    () -> played.placedAsIn(past.apply(origin.ms())),
                     lesson ->
                             playLesson(
                                     lesson,
@@ -328,26 +334,29 @@ public final class Sessions {
                                     (started, begun) ->
                                             new ReplayAudience(
                                                     begun,
-                                                    started.player(),
+                                                    started.player().orElseThrow(),
                                                     script.actionLog(),
                                                     origin.ms(),
                                                     past,
                                                     startReplay(started, origin))));
         } else {
             ask(
-                    () -> SessionReplay.of(script.lesson(), script.actionLog(), origin.ms(), past),
-                    replay ->
-                            replace(
-                                    replay.lesson(),
-                                    script.timings(),
-                                    origin,
-                                    null,
-                                    started ->
-                                            started.play(
-                                                    new FreePlay(
-                                                            replay, startReplay(started, origin)),
-                                                    this::failed)));
+                    () ->
+                            SessionReplay.of(
+                                    script.topology(), script.actionLog(), origin.ms(), past),
+                    replay -> replayFreePlay(replay, script, origin));
         }
+    }
+
+    private void replayFreePlay(SessionReplay replay, Script script, Origin origin) {
+        replace(
+                hub -> Session.open(replay.lesson(), script.timings(), options.basePort(), hub),
+                origin,
+                started -> {
+                    keepScript(started, script.topology(), null);
+                    started.play(
+                            new FreePlayReplay(replay, startReplay(started, origin)), this::failed);
+                });
     }
 
     private static String goingBack(Origin origin) {
@@ -410,13 +419,8 @@ public final class Sessions {
     /// on.
     ///
     /// @param origin the fork that starts this run; null for none
-    /// @param data the folder of a stored cluster; null for a new one
     private void replace(
-            Lesson lesson,
-            TimingPreset timings,
-            @Nullable Origin origin,
-            @Nullable Path data,
-            Consumer<Session> then) {
+            Function<EventHub, Session> open, @Nullable Origin origin, Consumer<Session> then) {
         EventHub hub = new EventHub();
         int mine = leave();
         pulse.attach(hub, origin);
@@ -424,13 +428,10 @@ public final class Sessions {
             notifications.progressEnded();
         }
         commands.ask(
-                () ->
-                        sessionSwitch.start(
-                                mine,
-                                () -> Session.open(lesson, timings, options.basePort(), data, hub)),
+                () -> sessionSwitch.start(mine, () -> open.apply(hub)),
                 started -> {
                     if (started != null && mine == sessionSwitch.latest()) {
-                        started(started, data == null);
+                        started(started);
                         then.accept(started);
                     }
                 },
@@ -467,26 +468,23 @@ public final class Sessions {
         return sessionSwitch.next();
     }
 
-    /// @param isNew whether the cluster started empty, so that its run can be replayed
-    private void started(Session started, boolean isNew) {
+    /// Keeps what a fork needs. Only for a cluster that started empty.
+    ///
+    /// @param lesson null for free play
+    private void keepScript(Session started, Topology topology, @Nullable Lesson lesson) {
+        ActionLog log = started.run().executor().actionLog();
+        changes = new OwnChanges(log, !Objects.requireNonNull(lessonLayout).isShown());
+        travel.branches()
+                .running()
+                .setScript(new Script(topology, lesson, started.run().timings(), log));
+    }
+
+    private void started(Session started) {
         started.record(travel.branches().running().recording());
         current.replace(started);
-        if (isNew) {
-            changes =
-                    new OwnChanges(
-                            started.player().executor().actionLog(),
-                            !Objects.requireNonNull(lessonLayout).isShown());
-            travel.branches()
-                    .running()
-                    .setScript(
-                            new Script(
-                                    started.player().lesson(),
-                                    started.timings(),
-                                    started.player().executor().actionLog()));
-        }
-        model.begin(started.timings().settings(TimingPreset.Where.BROKER));
+        model.begin(started.run().timings().settings(TimingPreset.Where.BROKER));
         pulse.follow(started.cluster().clock());
-        bar.timings(started.timings());
+        bar.timings(started.run().timings());
         if (!started.remark().isEmpty()) {
             notifications.info(started.remark());
         }

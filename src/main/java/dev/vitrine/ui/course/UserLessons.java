@@ -24,6 +24,7 @@ import java.util.function.Function;
 /// are never changed. All methods are for the JavaFX thread.
 public final class UserLessons implements LessonList.Files {
     private static final ExtensionFilter LESSON = new ExtensionFilter(english("Lesson"), "*.json");
+    private static final String LEVEL_OF_FREE_PLAY = "basics";
 
     private final Lessons lessons;
     private final TimeTravel travel;
@@ -84,7 +85,10 @@ public final class UserLessons implements LessonList.Files {
                 to ->
                         LessonFromSession.write(
                                 title(to),
-                                script.lesson(),
+                                script.lesson() == null
+                                        ? LEVEL_OF_FREE_PLAY
+                                        : script.lesson().level(),
+                                script.topology(),
                                 script.timings(),
                                 script.actionLog(),
                                 untilMs,

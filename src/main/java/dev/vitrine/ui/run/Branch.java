@@ -1,6 +1,7 @@
 package dev.vitrine.ui.run;
 
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.run.action.ActionLog;
@@ -22,9 +23,14 @@ public final class Branch {
 
     /// What is needed to replay a run.
     ///
-    /// @param lesson the lesson it started with; free play is one without steps
+    /// @param topology the cluster that it started with
+    /// @param lesson null for free play
     /// @param actionLog the user's actions since then
-    public record Script(Lesson lesson, TimingPreset timings, ActionLog actionLog) {}
+    public record Script(
+            Topology topology,
+            @Nullable Lesson lesson,
+            TimingPreset timings,
+            ActionLog actionLog) {}
 
     private final int number;
     private final Recording recording;

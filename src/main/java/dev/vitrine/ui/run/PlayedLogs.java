@@ -34,7 +34,7 @@ public record PlayedLogs(Player player) implements LogPort {
     }
 
     private Workload workload() {
-        return player.workload();
+        return player.run().workload();
     }
 
     @Override
@@ -48,7 +48,8 @@ public record PlayedLogs(Player player) implements LogPort {
         try {
             return CompletableFuture.completedFuture(
                     LogReadText.of(
-                            player.cluster()
+                            player.run()
+                                    .cluster()
                                     .records(
                                             node,
                                             id.topic(),

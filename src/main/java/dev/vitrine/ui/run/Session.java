@@ -1,5 +1,6 @@
 package dev.vitrine.ui.run;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -7,6 +8,7 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterConfig;
@@ -16,9 +18,9 @@ import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.LogReadText;
-import dev.vitrine.run.action.ClusterLogs;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.workload.Administrator;
 import dev.vitrine.workload.Auditor;
@@ -39,10 +41,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// A running cluster with its clients, for free play or a lesson.
+/// The window's controls of a [LiveRun], in free play or with the player of a lesson.
 ///
 /// Commands, and reading logs or settings, block: never call them on the JavaFX thread. A failure
 /// throws an exception whose message is a sentence for the user.
@@ -50,7 +53,7 @@ public final class Session implements AutoCloseable {
     /// The preferred port of broker 1, easy to remember and type.
     public static final int FIRST_PORT = 19_092;
 
-    private static final Duration READY_MAX = Duration.ofSeconds(30);
+    private static final Duration READY_MAX = Duration.ofSeconds(60);
 
     /// Kafka's default is 50. In a small cluster their events would hide all others.
     private static final String INTERNAL_PARTITIONS = "3";
@@ -59,26 +62,29 @@ public final class Session implements AutoCloseable {
     /// 384 bytes this would take minutes at a rate that one can watch.
     private static final String BATCH_BYTES = "256";
 
-    private final Player player;
+    private final LiveRun run;
+    private final @Nullable Player player;
     private final Cluster cluster;
     private final Workload workload;
-    private final String remark;
     private final Auditor auditor;
-    private @Nullable PlayerThread thread;
+    private String remark;
+    private @Nullable SessionThread thread;
     private volatile boolean replaying;
 
-    private Session(Player player, String remark) {
+    private Session(LiveRun run, @Nullable Player player) {
+        this.run = run;
         this.player = player;
-        this.cluster = player.cluster();
+        this.cluster = run.cluster();
         cluster.keepFrames(true);
-        this.workload = player.workload();
-        this.remark = remark;
-        this.auditor = new Auditor(workload, new ClusterLogs(cluster, workload));
+        this.workload = run.workload();
+        this.auditor = run.startAuditor();
+        this.remark =
+                cluster.notices().stream().map(Session::sentence).collect(Collectors.joining(" "));
     }
 
-    /// The lesson that free play uses.
-    public static Lesson freePlay(int brokers) {
-        return Lesson.ofFreePlay(
+    /// The cluster of free play.
+    public static Topology freePlay(int brokers) {
+        return Topology.ofBrokers(
                 brokers,
                 Map.of(
                         "offsets.topic.num.partitions",
@@ -90,37 +96,49 @@ public final class Session implements AutoCloseable {
     /// Starts the cluster of a lesson.
     ///
     /// @param basePort of broker 1; the system chooses ports when it is taken or 0
+    public static Session open(Lesson lesson, TimingPreset timings, int basePort, EventHub hub) {
+        return onFreePorts(
+                basePort,
+                ports -> {
+                    Player player = Player.open(lesson, timings, hub, ports);
+                    return new Session(player.run(), player);
+                });
+    }
+
+    /// Starts a cluster for free play.
+    ///
+    /// @param basePort as for a lesson
     /// @param data the folder of a stored cluster, which keeps its nodes; null for a new cluster
     public static Session open(
-            Lesson lesson, TimingPreset timings, int basePort, @Nullable Path data, EventHub hub) {
-        UnaryOperator<ClusterConfig> stored =
-                config ->
-                        data == null
-                                ? config
-                                : ClusterConfig.ofStored(data).withSettings(config.settings());
+            Topology topology,
+            TimingPreset timings,
+            int basePort,
+            @Nullable Path data,
+            EventHub hub) {
+        ClusterConfig fresh = LiveRun.config(topology, timings);
+        ClusterConfig config =
+                data == null ? fresh : ClusterConfig.ofStored(data).withSettings(fresh.settings());
+        return onFreePorts(
+                basePort,
+                ports -> new Session(LiveRun.start(ports.apply(config), timings, hub), null));
+    }
+
+    /// @param start gets a function that sets the ports in a configuration
+    private static Session onFreePorts(
+            int basePort, Function<UnaryOperator<ClusterConfig>, Session> start) {
         try {
-            Player player =
-                    Player.open(
-                            lesson,
-                            timings,
-                            hub,
-                            config -> stored.apply(config).withBasePort(basePort));
-            return new Session(
-                    player,
-                    player.cluster().notices().stream()
-                            .map(Session::sentence)
-                            .collect(Collectors.joining(" ")));
+            return start.apply(config -> config.withBasePort(basePort));
         } catch (ClusterException e) {
             if (basePort == 0) {
                 throw e;
             }
-            Player player = Player.open(lesson, timings, hub, stored);
-            return new Session(
-                    player,
+            Session started = start.apply(config -> config);
+            started.remark =
                     say(
                             "%s The brokers listen on other ports: %s.",
                             sentence(String.valueOf(e.getMessage())),
-                            player.cluster().bootstrap().replace(",", ", ")));
+                            started.cluster.bootstrap().replace(",", ", "));
+            return started;
         }
     }
 
@@ -133,12 +151,13 @@ public final class Session implements AutoCloseable {
         return cluster;
     }
 
-    public Player player() {
-        return player;
+    public LiveRun run() {
+        return run;
     }
 
-    public TimingPreset timings() {
-        return player.timings();
+    /// Empty for a cluster that started without a lesson.
+    public Optional<Player> player() {
+        return Optional.ofNullable(player);
     }
 
     /// What the user should know about the start; empty for nothing.
@@ -150,11 +169,36 @@ public final class Session implements AutoCloseable {
     ///
     /// @param audience called on the player's thread
     /// @param failed called there when the player fails with an internal error
-    public synchronized void play(Audience audience, Consumer<Throwable> failed) {
-        PlayerThread begun =
-                new PlayerThread(
-                        player,
-                        audience,
+    public void play(Audience audience, Consumer<Throwable> failed) {
+        Player plays = player().orElseThrow();
+        inBackground(plays.lesson().title(), () -> plays.play(audience), failed);
+    }
+
+    /// Waits in the background until the cluster of free play is ready.
+    ///
+    /// @param notReady called there with the reason if that takes too long
+    /// @param failed called there after an internal error
+    public void checkStart(Consumer<String> notReady, Consumer<Throwable> failed) {
+        inBackground(
+                english("Free play"),
+                () -> {
+                    try {
+                        awaitReady();
+                    } catch (ClusterException e) {
+                        if (!Thread.interrupted()) {
+                            notReady.accept(String.valueOf(e.getMessage()));
+                        }
+                    }
+                },
+                failed);
+    }
+
+    private synchronized void inBackground(
+            String title, SessionThread.Task task, Consumer<Throwable> failed) {
+        SessionThread begun =
+                new SessionThread(
+                        title,
+                        task,
                         fault -> {
                             replaying = false;
                             failed.accept(fault);
@@ -178,7 +222,7 @@ public final class Session implements AutoCloseable {
     /// A replay skips idle time.
     public void setReplaying(boolean now) {
         replaying = now;
-        player.setHurrying(now);
+        player().orElseThrow().setHurrying(now);
     }
 
     public void awaitReady() {
@@ -188,7 +232,7 @@ public final class Session implements AutoCloseable {
     /// Runs a user's action and returns when it has taken effect. Running until an event returns at
     /// once.
     public void perform(Action action) {
-        CompletableFuture<Void> effect = player.executor().carryOut(action, false);
+        CompletableFuture<Void> effect = run.executor().carryOut(action, false);
         if (action.isAwaited()) {
             effect.join();
         }
@@ -267,7 +311,7 @@ public final class Session implements AutoCloseable {
 
     /// Runs a user's action as [#perform]. A client that runs already starts again.
     public void change(Action action) {
-        player.executor().change(action).join();
+        run.executor().change(action).join();
     }
 
     public void send(String producer, int records) {
@@ -316,7 +360,7 @@ public final class Session implements AutoCloseable {
     /// Stops the lesson, the clients and the nodes.
     @Override
     public void close() {
-        PlayerThread begun;
+        SessionThread begun;
         synchronized (this) {
             begun = thread;
         }
@@ -325,6 +369,10 @@ public final class Session implements AutoCloseable {
         if (begun != null) {
             begun.close();
         }
-        player.close();
+        if (player == null) {
+            run.close();
+        } else {
+            player.close();
+        }
     }
 }

@@ -82,7 +82,7 @@ public final class LessonScreenshots extends ForwardingAudience implements AutoC
         this.next = next;
         this.isChallenge = lesson.isChallenge();
         this.snapshots = new StillSnapshots(player, feed);
-        this.clock = player.cluster().clock();
+        this.clock = player.run().cluster().clock();
         this.pictures = pictures;
         this.window = HeadlessDrawing.of(() -> new StillWindow(player, library, format));
         this.model = window.model();

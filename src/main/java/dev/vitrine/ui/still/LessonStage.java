@@ -48,7 +48,7 @@ public final class LessonStage {
             terms.addAll(known);
         }
         layout.setContents(PlayedLogs.contents(player));
-        layout.setReceived(player.workload().history()::newest);
+        layout.setReceived(player.run().workload().history()::newest);
     }
 
     /// A step has begun. Its terms are explained from now on.

@@ -55,10 +55,14 @@ final class StillSnapshots {
     /// @param feed has all events of the player's cluster
     StillSnapshots(Player player, SnapshotFeed feed) {
         this.player = player;
-        this.clock = player.cluster().clock();
-        this.workload = player.workload();
+        this.clock = player.run().cluster().clock();
+        this.workload = player.run().workload();
         this.activity =
-                new Activity(player.cluster(), workload, player.timings(), PanelTexts.ENGLISH);
+                new Activity(
+                        player.run().cluster(),
+                        workload,
+                        player.run().timings(),
+                        PanelTexts.ENGLISH);
         this.feed = feed;
         feed.add(this::take);
     }

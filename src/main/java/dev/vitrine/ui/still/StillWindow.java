@@ -45,7 +45,7 @@ final class StillWindow implements AutoCloseable {
         model().phrasesProperty().set(library.phrases());
         model().glossaryProperty().set(library.glossary());
         contents = PlayedLogs.contents(player);
-        history = player.workload().history();
+        history = player.run().workload().history();
         window.showLessonView();
     }
 

@@ -12,6 +12,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
@@ -142,17 +143,17 @@ final class LessonWriterTest {
                         "",
                         "",
                         Guidance.NONE);
-        Lesson free = Lesson.ofFreePlay(3, Map.of());
+
         Lesson played =
                 new Lesson(
                         "played",
-                        free.title(),
-                        free.summary(),
-                        free.watchFor(),
-                        free.level(),
-                        free.tags(),
-                        free.timings(),
-                        free.topology(),
+                        "Played",
+                        "A step by hand.",
+                        "Watch the cluster.",
+                        "basics",
+                        List.of(),
+                        TimingPreset.CLASSROOM,
+                        Lesson.Topology.ofBrokers(3, Map.of()),
                         List.of(new Chapter("By hand", List.of(), List.of(step))),
                         0,
                         null);

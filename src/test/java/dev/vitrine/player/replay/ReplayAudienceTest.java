@@ -75,7 +75,7 @@ final class ReplayAudienceTest {
         public void awaitContinue() throws InterruptedException {
             turns.add("go on " + step);
             if (step.equals("1.1")) {
-                player.executor().carryOut(Action.of(new Fault.SlowDisk(1, 1)), false).join();
+                player.run().executor().carryOut(Action.of(new Fault.SlowDisk(1, 1)), false).join();
             }
             if (step.equals(leavesAfter)) {
                 throw new InterruptedException("the student left");
@@ -90,7 +90,7 @@ final class ReplayAudienceTest {
         try (Player player = open(LESSON)) {
             first = new Student(player, KILLED);
             play(player, first);
-            thenMs = player.cluster().clock().nowMs();
+            thenMs = player.run().cluster().clock().nowMs();
         }
         Snapshot then = first.last;
         assertThat(first.turns).startsWith("go on 1.1", "answer 1.2", "go on 1.2");
@@ -104,13 +104,13 @@ final class ReplayAudienceTest {
                     new ReplayAudience(
                             second,
                             player,
-                            first.player.executor().actionLog(),
+                            first.player.run().executor().actionLog(),
                             thenMs,
                             ms -> then,
                             differences::addAll));
 
             assertThat(second.turns).containsExactly("go on " + KILLED);
-            assertThat(player.cluster().faults()).contains(new Fault.SlowDisk(1, 1));
+            assertThat(player.run().cluster().faults()).contains(new Fault.SlowDisk(1, 1));
             assertThat(brokerDown(second.last)).isEqualTo(brokerDown(then));
             assertThat(StateComparison.logEnd(second.last.partition("orders", 0))).isEqualTo(15);
             // Random results: the coordinator of the group and the active controller.
@@ -141,13 +141,13 @@ final class ReplayAudienceTest {
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player = Player.open(small, TimingPreset.CLASSROOM, hub, config -> config)) {
             play(player, new Student(player, "1.1"));
-            player.executor().carryOut(Action.of(new Fault.Kill(2, false)), false).join();
+            player.run().executor().carryOut(Action.of(new Fault.Kill(2, false)), false).join();
             while (feed.now().partition("orders", 0).isr().size() > 2) {
                 feed.awaitMore(100);
             }
             then = feed.now();
-            thenMs = player.cluster().clock().nowMs();
-            actionLog = player.executor().actionLog();
+            thenMs = player.run().cluster().clock().nowMs();
+            actionLog = player.run().executor().actionLog();
         }
         try (Player player = open(small)) {
             List<String> differences = new ArrayList<>();
@@ -192,14 +192,17 @@ final class ReplayAudienceTest {
                         public CompletableFuture<Void> onTurn(Turn turn) {
                             turns.add(turn.text());
                             if (step.equals("1.1")) {
-                                player.executor().carryOut(turn.actions().getFirst(), false).join();
+                                player.run()
+                                        .executor()
+                                        .carryOut(turn.actions().getFirst(), false)
+                                        .join();
                                 return new CompletableFuture<>();
                             }
                             return CompletableFuture.completedFuture(null);
                         }
                     };
             play(player, first);
-            thenMs = player.cluster().clock().nowMs();
+            thenMs = player.run().cluster().clock().nowMs();
         }
         assertThat(first.turns).contains("Kill 2.", "Restart 2.");
 
@@ -212,7 +215,7 @@ final class ReplayAudienceTest {
                     new ReplayAudience(
                             second,
                             player,
-                            first.player.executor().actionLog(),
+                            first.player.run().executor().actionLog(),
                             thenMs,
                             _ -> then,
                             differences::addAll));
@@ -245,14 +248,14 @@ final class ReplayAudienceTest {
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player = Player.open(small, TimingPreset.CLASSROOM, hub, config -> config)) {
             play(player, new Student(player, "1.1"));
-            player.executor().carryOut(Action.of(new TimeCommand.GoOn()), false).join();
-            player.executor().carryOut(Action.of(new Fault.Kill(2, false)), false).join();
+            player.run().executor().carryOut(Action.of(new TimeCommand.GoOn()), false).join();
+            player.run().executor().carryOut(Action.of(new Fault.Kill(2, false)), false).join();
             while (feed.now().partition("orders", 0).isr().size() > 2) {
                 feed.awaitMore(100);
             }
             then = feed.now();
-            thenMs = player.cluster().clock().nowMs();
-            actionLog = player.executor().actionLog();
+            thenMs = player.run().cluster().clock().nowMs();
+            actionLog = player.run().executor().actionLog();
         }
         try (Player player = open(small)) {
             Student second = new Student(player, "1.1");
@@ -264,7 +267,7 @@ final class ReplayAudienceTest {
 
             assertThat(second.turns).containsExactly("go on 1.1");
             assertThat(differences).allMatch(words -> words.startsWith("The active controller is"));
-            assertThat(player.cluster().clock().isPaused()).isFalse();
+            assertThat(player.run().cluster().clock().isPaused()).isFalse();
         }
     }
 

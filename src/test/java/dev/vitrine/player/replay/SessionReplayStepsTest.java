@@ -47,7 +47,7 @@ final class SessionReplayStepsTest {
     }
 
     private List<Step> again() {
-        Lesson free = Lesson.ofFreePlay(3, Map.of());
+        Lesson.Topology free = Lesson.Topology.ofBrokers(3, Map.of());
         return SessionReplay.of(free, actionLog, nowMs + 1, ms -> past.floorEntry(ms).getValue())
                 .lesson()
                 .chapters()

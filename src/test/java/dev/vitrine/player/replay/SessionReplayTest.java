@@ -25,6 +25,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.LessonProducer;
@@ -48,14 +49,14 @@ import java.util.function.Predicate;
 @Tag("slow")
 final class SessionReplayTest {
     /// A follower without answers stays in sync, even on a slow machine.
-    private static final Lesson FREE_PLAY =
-            Lesson.ofFreePlay(
+    private static final Lesson.Topology FREE_PLAY =
+            Lesson.Topology.ofBrokers(
                     3,
                     Map.of(
                             "offsets.topic.num.partitions", "1",
                             "replica.lag.time.max.ms", "60000"));
 
-    /// A recorded cluster that plays a lesson, followed by free play.
+    /// A recorded cluster in free play, which may follow a lesson.
     private static final class Run implements Audience, AutoCloseable {
         private static final int EVENTS_MAX = 1_000_000;
         private static final Duration LOOK = Duration.ofSeconds(1);
@@ -64,12 +65,25 @@ final class SessionReplayTest {
         private final EventHub hub = new EventHub();
         private final Subscription events = hub.open(EVENTS_MAX);
         private final Recording recording = new Recording();
-        private final Player player;
+        private final Lesson.Topology topology;
+        private final LiveRun live;
+        private final Runnable end;
         private final List<FactResult> facts = new ArrayList<>();
         private final List<Snapshot> steps = new ArrayList<>();
 
+        Run(Lesson.Topology topology) {
+            this.topology = topology;
+            TimingPreset timings = TimingPreset.CLASSROOM;
+            live = LiveRun.start(LiveRun.config(topology, timings), timings, hub);
+            end = live::close;
+            live.cluster().awaitReady(Duration.ofSeconds(60));
+        }
+
         Run(Lesson lesson) throws InterruptedException {
-            player = Player.open(lesson, TimingPreset.CLASSROOM, hub, config -> config);
+            topology = lesson.topology();
+            Player player = Player.open(lesson, TimingPreset.CLASSROOM, hub, config -> config);
+            live = player.run();
+            end = player::close;
             assertThat(player.play(this).broken()).isEmpty();
         }
 
@@ -84,7 +98,7 @@ final class SessionReplayTest {
         }
 
         void perform(Action action) {
-            player.executor().carryOut(action, false).join();
+            live.executor().carryOut(action, false).join();
         }
 
         void perform(Fault fault) {
@@ -116,23 +130,23 @@ final class SessionReplayTest {
         }
 
         SessionReplay reenact(long untilMs) {
-            return SessionReplay.of(
-                    player.lesson(), player.executor().actionLog(), untilMs, this::at);
+            return SessionReplay.of(topology, live.executor().actionLog(), untilMs, this::at);
         }
 
         String transcript(long untilMs) {
             return LessonFromSession.write(
                     "What I did",
-                    player.lesson(),
-                    player.timings(),
-                    player.executor().actionLog(),
+                    "basics",
+                    topology,
+                    live.timings(),
+                    live.executor().actionLog(),
                     untilMs,
                     this::at);
         }
 
         @Override
         public void close() {
-            player.close();
+            end.run();
             events.close();
             recording.close();
         }
@@ -235,7 +249,7 @@ final class SessionReplayTest {
     void aForkIsForkedAgain() throws InterruptedException {
         try (Run run = new Run(FREE_PLAY)) {
             run.perform(new Action.AddBroker());
-            run.player.cluster().awaitReady(Duration.ofSeconds(60));
+            run.live.cluster().awaitReady(Duration.ofSeconds(60));
             run.perform(topic(1));
             run.await(now -> isLed(now, 3));
             run.perform(new Action.Configure(new Owner.Topic("orders"), "retention.ms", "7200000"));
@@ -300,7 +314,7 @@ final class SessionReplayTest {
                 assertThat(second.facts).allMatch(FactResult::holds);
                 Snapshot reached = second.steps.get(second.steps.size() - 2);
                 assertThat(differences(again, reached)).isEmpty();
-                assertThat(second.player.cluster().clock().isPaused()).isTrue();
+                assertThat(second.live.cluster().clock().isPaused()).isTrue();
                 assertThat(end(reached, 0)).isEqualTo(3);
                 assertThat(reached.traffic().held()).isPositive();
             }

@@ -7,16 +7,15 @@ import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.NodeStatus;
 import dev.vitrine.live.Subscription;
-import dev.vitrine.player.Audience;
-import dev.vitrine.player.Player;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionLog.Done;
 import dev.vitrine.workload.Administrator.Owner;
 
@@ -41,24 +40,20 @@ import java.util.function.Predicate;
 @Tag("slow")
 final class ActionExecutorTest {
     private final EventHub hub = new EventHub();
-    private Player player;
+    private LiveRun run;
     private ActionExecutor hand;
 
     @BeforeEach
-    void aCluster() throws InterruptedException {
-        player =
-                Player.open(
-                        Lesson.ofFreePlay(3, Map.of()),
-                        TimingPreset.CLASSROOM,
-                        hub,
-                        config -> config);
-        player.play(new Audience() {});
-        hand = player.executor();
+    void aCluster() {
+        TimingPreset timings = TimingPreset.CLASSROOM;
+        run = LiveRun.start(LiveRun.config(Topology.ofBrokers(3, Map.of()), timings), timings, hub);
+        run.cluster().awaitReady(Duration.ofSeconds(60));
+        hand = run.executor();
     }
 
     @AfterEach
     void close() {
-        player.close();
+        run.close();
     }
 
     private void does(String line) {
@@ -81,9 +76,9 @@ final class ActionExecutorTest {
         does("hold FETCH 2->1");
         does("{ \"fault\": \"slow-disk 2 5\" }");
 
-        assertThat(player.workload().administrator().partitions()).containsEntry("orders", 2);
-        assertThat(player.workload().clients()).containsExactly("bank", "shop");
-        assertThat(player.cluster().faults())
+        assertThat(run.workload().administrator().partitions()).containsEntry("orders", 2);
+        assertThat(run.workload().clients()).containsExactly("bank", "shop");
+        assertThat(run.cluster().faults())
                 .containsExactlyInAnyOrder(
                         Fault.parse("hold FETCH 2->1"), new Fault.SlowDisk(2, 5));
         assertThat(hand.actionLog().until(Long.MAX_VALUE))
@@ -109,7 +104,7 @@ final class ActionExecutorTest {
 
     @Test
     void numberOfUnawaitedRequestsIsLimited() {
-        player.cluster().clock().pause();
+        run.cluster().clock().pause();
         for (int i = 0; i < ActionExecutor.UNAWAITED_MAX; i++) {
             hand.carryOut(unawaited(i), false);
         }
@@ -148,19 +143,19 @@ final class ActionExecutorTest {
                 "{ \"configure\": { \"allBrokers\": true, \"setting\": \"num.partitions\","
                         + " \"value\": 4 } }");
 
-        assertThat(player.cluster().nodes())
+        assertThat(run.cluster().nodes())
                 .extracting(NodeStatus::state)
                 .containsExactly(
                         NodeStatus.State.RUNNING, NodeStatus.State.RUNNING, NodeStatus.State.DOWN);
         does("restart 3");
-        player.cluster().awaitReady(Duration.ofSeconds(30));
+        run.cluster().awaitReady(Duration.ofSeconds(30));
         for (int broker = 1; broker <= 3; broker++) {
             assertThat(setting(broker, "num.partitions")).isEqualTo("4");
         }
     }
 
     private String setting(int broker, String name) {
-        return player.workload().administrator().settings(new Owner.Broker(broker)).stream()
+        return run.workload().administrator().settings(new Owner.Broker(broker)).stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow()
@@ -179,7 +174,7 @@ final class ActionExecutorTest {
 
             // It gets the metadata, cannot connect, and asks again.
             await(events, 3, event -> isRequest(event, ApiKeys.METADATA));
-            assertThat(player.workload().ledger().produced("shop").pending()).isEqualTo(1);
+            assertThat(run.workload().ledger().produced("shop").pending()).isEqualTo(1);
 
             does("{ \"configure\": { \"broker\": 2, \"setting\": \"advertised.listeners\" } }");
 
@@ -247,7 +242,7 @@ final class ActionExecutorTest {
 
     @Test
     void administrativeActionIsRejectedWhileTimeIsPaused() {
-        player.cluster().clock().pause();
+        run.cluster().clock().pause();
         TopicPlan orders = new TopicPlan("orders", 1, 1, List.of(), Map.of());
 
         assertThatExceptionOfType(ClusterException.class)

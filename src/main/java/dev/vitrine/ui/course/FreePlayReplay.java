@@ -8,30 +8,26 @@ import dev.vitrine.player.Audience;
 import dev.vitrine.player.replay.SessionReplay;
 import dev.vitrine.projection.snapshot.Snapshot;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Free play: a lesson without steps, or the replay of a fork. Then the user continues. Called on
-/// the player's thread.
-final class FreePlay implements Audience {
-    private final @Nullable SessionReplay replay;
+/// Follows the replay of free play up to a fork. Called on the player's thread.
+final class FreePlayReplay implements Audience {
+    private final SessionReplay replay;
     private final Consumer<List<String>> arrived;
     private final List<String> differences = new ArrayList<>();
 
-    /// @param replay null for a new cluster
     /// @param arrived called when the user can continue, with a sentence for each difference from
     ///   the original run
-    FreePlay(@Nullable SessionReplay replay, Consumer<List<String>> arrived) {
+    FreePlayReplay(SessionReplay replay, Consumer<List<String>> arrived) {
         this.replay = replay;
         this.arrived = arrived;
     }
 
     @Override
     public void onStepDone(String number, Step step, Snapshot snapshot) {
-        if (replay != null && replay.isLast(number)) {
+        if (replay.isLast(number)) {
             differences.addAll(replay.differences(snapshot));
         }
     }

@@ -1,0 +1,94 @@
+package dev.vitrine.run;
+
+import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.Cluster;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.live.Role;
+import dev.vitrine.run.action.ActionExecutor;
+import dev.vitrine.run.action.ClusterLogs;
+import dev.vitrine.workload.Auditor;
+import dev.vitrine.workload.Workload;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// A running cluster with its clients, and the executor of all actions on them. Lessons, free play
+/// and `serve` each have one. Any thread may call.
+public final class LiveRun implements AutoCloseable {
+    private final Cluster cluster;
+    private final Workload workload;
+    private final ActionExecutor executor;
+    private final TimingPreset timings;
+
+    /// Whether the data of the cluster is kept after its end.
+    private final boolean isStored;
+
+    private LiveRun(Cluster cluster, TimingPreset timings, boolean isStored) {
+        this.cluster = cluster;
+        this.workload = new Workload(cluster::bootstrap, cluster.clientClock(), cluster.hub());
+        this.executor = new ActionExecutor(cluster, workload, timings);
+        this.timings = timings;
+        this.isStored = isStored;
+    }
+
+    /// The nodes of a topology. Its settings override those of the timings.
+    public static ClusterConfig config(Topology topology, TimingPreset timings) {
+        Role ofBrokers = topology.controllers() == 0 ? Role.COMBINED : Role.BROKER;
+        List<Role> roles = new ArrayList<>(Collections.nCopies(topology.brokers(), ofBrokers));
+        roles.addAll(Collections.nCopies(topology.controllers(), Role.CONTROLLER));
+        Map<String, String> settings = new TreeMap<>(timings.settings(TimingPreset.Where.BROKER));
+        settings.putAll(topology.settings());
+        return ClusterConfig.ofRoles(roles).withRacks(topology.racks()).withSettings(settings);
+    }
+
+    /// Starts a cluster. Returns when its nodes run, which is before they are ready.
+    ///
+    /// @param timings the default settings of consumers
+    /// @param hub gets all events; a subscription that is opened before this call misses none
+    /// @throws ClusterException with one sentence if the cluster cannot start
+    public static LiveRun start(ClusterConfig config, TimingPreset timings, EventHub hub) {
+        return new LiveRun(Cluster.start(config, hub), timings, config.dataDir().isPresent());
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    public Workload workload() {
+        return workload;
+    }
+
+    public ActionExecutor executor() {
+        return executor;
+    }
+
+    public TimingPreset timings() {
+        return timings;
+    }
+
+    /// Starts a search for lost and duplicate records. The caller closes it before the run.
+    public Auditor startAuditor() {
+        return new Auditor(workload, new ClusterLogs(cluster, workload));
+    }
+
+    /// Stops the clients and the cluster. The clients wait for the brokers only if the data is
+    /// kept.
+    @Override
+    public void close() {
+        if (isStored) {
+            // The last records and commits need brokers that answer.
+            cluster.clock().setSlowdown(1);
+            cluster.clock().resume();
+            workload.close();
+        } else {
+            workload.abort();
+        }
+        cluster.close();
+    }
+}
