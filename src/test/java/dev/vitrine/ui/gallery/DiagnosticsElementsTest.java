@@ -3,6 +3,10 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.projection.snapshot.ChangeEffect;
+import dev.vitrine.projection.snapshot.ClusterChange;
+import dev.vitrine.projection.snapshot.Diagnostics;
+import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingSource;
@@ -20,7 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// The elements of the views for the quorum, causes, checks and charts.
 final class DiagnosticsElementsTest {
@@ -162,6 +168,72 @@ final class DiagnosticsElementsTest {
     }
 
     @Test
+    void aClickOnTheLastLinkOfALongChainShowsItsEarlierCauses() {
+        Exhibit exhibit = new Exhibit(WhyView::new, "", "", chainOf(8), 0, null, 1_000, 300);
+        WhyView view = new WhyView();
+        view.ask(7);
+        Drawing newest = draw(view, exhibit, null, 1_000, 300);
+
+        assertThat(view.pressed(element(newest, "why-4"))).isFalse();
+        assertThat(view.pressed(element(newest, "why-5"))).isTrue();
+
+        Drawing oldest = draw(view, exhibit, null, 1_000, 300);
+        assertThat(oldest.elements())
+                .extracting(DrawnElement::text)
+                .containsExactly(
+                        "change 2",
+                        "because change 1",
+                        "because change 0",
+                        "This is the first cause.");
+        assertThat(view.pressed(element(oldest, "why-2"))).isFalse();
+    }
+
+    /// A snapshot with nothing but changes, each the cause of the next.
+    private static Snapshot chainOf(int length) {
+        List<ClusterChange> changes = new ArrayList<>();
+        for (long seq = 0; seq < length; seq++) {
+            changes.add(
+                    new ClusterChange(
+                            seq,
+                            0,
+                            ClusterChange.Kind.CONFIG,
+                            "change " + seq,
+                            "",
+                            "",
+                            new Subject.OfCluster(),
+                            seq == 0 ? ClusterChange.ROOT : seq - 1,
+                            List.of(),
+                            ChangeEffect.NONE));
+        }
+        Snapshot empty = Snapshot.EMPTY;
+        Diagnostics none = Diagnostics.EMPTY;
+        return new Snapshot(
+                0,
+                empty.controller(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                empty.counters(),
+                false,
+                empty.timeline(),
+                empty.traffic(),
+                new Diagnostics(
+                        none.quorum(),
+                        changes,
+                        List.of(),
+                        none.metrics(),
+                        List.of(),
+                        none.obstacles()));
+    }
+
+    @Test
     void whatNothingChangedHasNoChain() {
         Exhibit exhibit = exhibit("why-leader");
         Drawing drawing = draw(new WhyView(), exhibit, new Subject.OfGroup("nobody"), 1_000, 300);
@@ -254,6 +326,25 @@ final class DiagnosticsElementsTest {
             }
             assertThat(labels.get(i).box().right()).isLessThanOrEqualTo(width);
         }
+    }
+
+    @Test
+    void aClickOnTheStripAsksWhyAMetricChangedOrShowsAllMetrics() {
+        Exhibit exhibit = exhibit("metrics-strip");
+        List<Long> asked = new ArrayList<>();
+        AtomicInteger showsAll = new AtomicInteger();
+        MetricStrip strip = new MetricStrip(asked::add, showsAll::incrementAndGet);
+        Drawing drawing = draw(strip, exhibit, null, 900, MetricStrip.HEIGHT);
+
+        assertThat(strip.pressed(element(drawing, "metric-UnderReplicatedPartitions"))).isTrue();
+        assertThat(showsAll).hasValue(0);
+        assertThat(strip.pressed(element(drawing, "metrics-more"))).isTrue();
+        assertThat(showsAll).hasValue(1);
+        assertThat(exhibit.snapshot().diagnostics().metrics().now())
+                .filteredOn(metric -> metric.name().equals("UnderReplicatedPartitions"))
+                .extracting(metric -> metric.change())
+                .isNotEmpty()
+                .isEqualTo(asked);
     }
 
     @Test
