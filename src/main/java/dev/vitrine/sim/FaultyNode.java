@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /// A broker with a planted bug: some of the frames that it receives or sends are changed. To other
 /// nodes it behaves like a broker with that bug in its code, while the engine's code has no hooks
 /// for it.
-final class FaultyNode implements Node {
+final class FaultyNode implements Node, BrokerWrapper {
     /// A bug as a change of messages. Each method may change a message in place.
     interface MessageChanges {
         default void requestIn(ApiKeys api, ApiMessage body) {}
@@ -88,7 +88,8 @@ final class FaultyNode implements Node {
                         events);
     }
 
-    Broker broker() {
+    @Override
+    public Broker broker() {
         return broker;
     }
 

@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Node;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.FetchBehaviour;
 
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
@@ -36,11 +37,8 @@ final class FetchLoop {
     /// The timestamp for the earliest offset in ListOffsets.
     private static final long EARLIEST = -2;
 
-    /// @param maxBytes for each partition, and three times that for the whole fetch
-    record Habits(int maxWaitMs, int minBytes, int maxBytes, int fetchVersionMax) {}
-
     private final SimClient client;
-    private final Habits habits;
+    private final FetchBehaviour behaviour;
 
     /// The partitions to read, with the next offset of each.
     private final Map<TopicPartition, Long> positions = new TreeMap<>();
@@ -49,16 +47,16 @@ final class FetchLoop {
     private final Map<Integer, Boolean> asked = new TreeMap<>();
 
     /// The leaders in the last requests, with their epochs at that time.
-    private final Map<TopicPartition, SimClient.Leader> askedLeaders = new TreeMap<>();
+    private final Map<TopicPartition, KnownLeader> askedLeaders = new TreeMap<>();
 
     private final Map<TopicPartition, Long> notBeforeMs = new TreeMap<>();
 
     /// Increases with each new assignment; answers from earlier assignments are ignored.
     private int assignment;
 
-    FetchLoop(SimClient client, Habits habits) {
+    FetchLoop(SimClient client, FetchBehaviour behaviour) {
         this.client = client;
-        this.habits = habits;
+        this.behaviour = behaviour;
     }
 
     void assign(Map<TopicPartition, Long> newPositions) {
@@ -81,7 +79,7 @@ final class FetchLoop {
                 next = Math.min(next, notBefore);
                 continue;
             }
-            SimClient.Leader leader = client.leader(topicPartition);
+            KnownLeader leader = client.leader(topicPartition);
             if (leader == null || leader.node() < 0) {
                 client.refreshMetadata();
                 notBeforeMs.put(topicPartition, nowMs + BACKOFF_MS);
@@ -101,7 +99,7 @@ final class FetchLoop {
                 leader,
                 SimClient.DATA,
                 ApiKeys.FETCH,
-                habits.fetchVersionMax,
+                behaviour.fetchVersionMax(),
                 version -> body(topicPartitions, version),
                 answer -> {
                     asked.remove(leader);
@@ -120,15 +118,15 @@ final class FetchLoop {
     private ApiMessage body(List<TopicPartition> topicPartitions, int version) {
         FetchRequestData body =
                 new FetchRequestData()
-                        .setMaxWaitMs(habits.maxWaitMs)
+                        .setMaxWaitMs(behaviour.maxWaitMs())
                         .setIsolationLevel(
                                 client.readsCommittedOnly()
                                         ? IsolationLevel.READ_COMMITTED.id()
                                         : IsolationLevel.READ_UNCOMMITTED.id())
-                        .setMinBytes(Math.min(habits.minBytes, habits.maxBytes))
-                        .setMaxBytes(habits.maxBytes * 3);
+                        .setMinBytes(Math.min(behaviour.minBytes(), behaviour.maxBytes()))
+                        .setMaxBytes(behaviour.maxBytes() * 3);
         for (TopicPartition topicPartition : topicPartitions) {
-            SimClient.Leader leader = client.leader(topicPartition);
+            KnownLeader leader = client.leader(topicPartition);
             if (leader != null) {
                 askedLeaders.put(topicPartition, leader);
             }
@@ -144,7 +142,7 @@ final class FetchLoop {
                                     .setPartition(topicPartition.partition())
                                     .setCurrentLeaderEpoch(leader == null ? -1 : leader.epoch())
                                     .setFetchOffset(positions.getOrDefault(topicPartition, 0L))
-                                    .setPartitionMaxBytes(habits.maxBytes));
+                                    .setPartitionMaxBytes(behaviour.maxBytes()));
             body.topics().add(topic);
         }
         return body;
@@ -157,7 +155,7 @@ final class FetchLoop {
             topicPartitions.forEach(this::backOff);
             return;
         }
-        if (habits.minBytes == 0) {
+        if (behaviour.minBytes() == 0) {
             // An empty answer can come at once. Without a pause the client would send fetches
             // endlessly.
             long resumeMs = client.env.clock().nowMs() + BACKOFF_MS;
@@ -192,7 +190,7 @@ final class FetchLoop {
             backOff(topicPartition);
             return;
         }
-        SimClient.Leader from = askedLeaders.get(topicPartition);
+        KnownLeader from = askedLeaders.get(topicPartition);
         if (from != null && from.node() == leader) {
             client.promises
                     .transactions()
@@ -234,7 +232,7 @@ final class FetchLoop {
     /// Continues at the start of the log if that is higher than the position: the records before it
     /// were deleted.
     private void findStart(TopicPartition topicPartition) {
-        SimClient.Leader leader = client.leader(topicPartition);
+        KnownLeader leader = client.leader(topicPartition);
         if (leader == null || leader.node() < 0) {
             return;
         }

@@ -282,7 +282,7 @@ final class Invariants implements World.Observer {
     static @Nullable Broker broker(Machine machine) {
         return switch (machine.node()) {
             case Broker broker -> broker;
-            case FaultyNode tampered -> tampered.broker();
+            case BrokerWrapper wrapper -> wrapper.broker();
             case null, default -> null;
         };
     }

@@ -34,25 +34,6 @@ final class Nemesis {
     /// The number of faults in the message of a violation, the last ones.
     static final int TOLD_MAX = 10;
 
-    /// The faults that are drawn. The others end faults, or are for held frames. Their order
-    /// determines what a seed draws.
-    static final List<FaultVerb> VERBS =
-            List.of(
-                    FaultVerb.KILL,
-                    FaultVerb.STOP,
-                    FaultVerb.PAUSE,
-                    FaultVerb.SKEW,
-                    FaultVerb.SLOW_DISK,
-                    FaultVerb.FULL_DISK,
-                    FaultVerb.CUT,
-                    FaultVerb.CUT_ONE_WAY,
-                    FaultVerb.DELAY,
-                    FaultVerb.DROP,
-                    FaultVerb.HOLD,
-                    FaultVerb.POWER_LOSS,
-                    FaultVerb.WIPE,
-                    FaultVerb.CORRUPT);
-
     /// The most that a clock may be ahead. After its correction it stands still for that long.
     private static final int AHEAD_MS_MAX = 5_000;
 

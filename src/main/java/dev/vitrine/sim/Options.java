@@ -26,9 +26,9 @@ record Options(
         List<Integer> brokers,
         Map<String, String> settings,
         List<Topic> topics,
-        List<SimProducer.Habits> producers,
+        List<ProducerBehaviour> producers,
         int readers,
-        FetchLoop.Habits fetch,
+        FetchBehaviour fetch,
         List<Group> groups,
         int extraTopics,
         List<Integer> lateBrokers,
@@ -40,6 +40,25 @@ record Options(
         TransactionOptions transactions) {
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
+
+    /// The faults that are drawn. The others end faults, or are for held frames. Their order
+    /// determines what a seed draws.
+    static final List<FaultVerb> VERBS =
+            List.of(
+                    FaultVerb.KILL,
+                    FaultVerb.STOP,
+                    FaultVerb.PAUSE,
+                    FaultVerb.SKEW,
+                    FaultVerb.SLOW_DISK,
+                    FaultVerb.FULL_DISK,
+                    FaultVerb.CUT,
+                    FaultVerb.CUT_ONE_WAY,
+                    FaultVerb.DELAY,
+                    FaultVerb.DROP,
+                    FaultVerb.HOLD,
+                    FaultVerb.POWER_LOSS,
+                    FaultVerb.WIPE,
+                    FaultVerb.CORRUPT);
 
     record Topic(String name, int partitions, int replicas, Map<String, String> configs) {
         /// The prefix of topics that keep every record.
@@ -67,10 +86,40 @@ record Options(
         }
     }
 
-    /// @param consumers how many of the members use the consumer protocol
-    record Group(String name, int members, int consumers, SimMember.Habits habits) {}
+    /// How a producer writes.
+    ///
+    /// @param acks -1, 0 or 1
+    /// @param gzip whether batches are compressed
+    record ProducerBehaviour(
+            short acks,
+            boolean idempotent,
+            int recordsPerBatchMax,
+            int valueBytesMax,
+            long intervalMsMax,
+            boolean gzip,
+            int produceVersionMax,
+            int timeoutMs) {}
 
-    /// @param verbs which faults occur, of [Nemesis#VERBS]
+    /// How a client fetches.
+    ///
+    /// @param maxBytes for each partition, and three times that for the whole fetch
+    record FetchBehaviour(int maxWaitMs, int minBytes, int maxBytes, int fetchVersionMax) {}
+
+    /// How the members of a group act.
+    ///
+    /// @param bothProtocols whether the group has members of both protocols
+    record MemberBehaviour(
+            boolean bothProtocols,
+            int sessionTimeoutMs,
+            int rebalanceTimeoutMs,
+            int heartbeatMs,
+            int commitMs,
+            FetchBehaviour fetch) {}
+
+    /// @param consumers how many of the members use the consumer protocol
+    record Group(String name, int members, int consumers, MemberBehaviour behaviour) {}
+
+    /// @param verbs which faults occur, of [Options#VERBS]
     /// @param intervalMsMax the longest pause between two faults
     /// @param lengthMsMax the longest duration of a fault
     /// @param downMax how many nodes may be down at the same time
@@ -295,13 +344,13 @@ record Options(
         put(settings, "group.consumer.heartbeat.interval.ms", session / 4);
     }
 
-    private static List<SimProducer.Habits> producers(RandomGenerator random) {
-        List<SimProducer.Habits> producers = new ArrayList<>();
+    private static List<ProducerBehaviour> producers(RandomGenerator random) {
+        List<ProducerBehaviour> producers = new ArrayList<>();
         int count = 1 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
             short acks = (short) (i == 0 ? -1 : oneOf(random, -1, -1, 0, 1));
             producers.add(
-                    new SimProducer.Habits(
+                    new ProducerBehaviour(
                             acks,
                             acks == -1 && random.nextInt(4) != 0,
                             oneOf(random, 1, 3, 10),
@@ -314,8 +363,8 @@ record Options(
         return producers;
     }
 
-    private static FetchLoop.Habits fetch(RandomGenerator random) {
-        return new FetchLoop.Habits(
+    private static FetchBehaviour fetch(RandomGenerator random) {
+        return new FetchBehaviour(
                 (int) between(random, 50, 500),
                 oneOf(random, 0, 1, 1, 10_000),
                 oneOf(random, 1, 1_000, 100_000, 1_048_576),
@@ -334,7 +383,7 @@ record Options(
                             "group-" + i,
                             members,
                             consumers,
-                            new SimMember.Habits(
+                            new MemberBehaviour(
                                     consumers > 0 && consumers < members,
                                     session,
                                     (int) between(random, 500, 2_000),
@@ -346,7 +395,7 @@ record Options(
     }
 
     private static Faults faults(RandomGenerator random, int nodes) {
-        List<FaultVerb> verbs = Nemesis.VERBS.stream().filter(_ -> random.nextInt(3) != 0).toList();
+        List<FaultVerb> verbs = VERBS.stream().filter(_ -> random.nextInt(3) != 0).toList();
         return new Faults(
                 verbs,
                 between(random, 100, 2_500),

@@ -14,6 +14,12 @@ final class OverlappingOffsets {
 
     private static final long NOWHERE = -1;
 
+    /// An offset that a client fetched.
+    ///
+    /// @param offset -1 when the group has none
+    /// @param metadata the number of the transaction that committed it, or empty
+    record Fetched(long offset, String metadata) {}
+
     /// @param position the offset of its record in the log
     private record Stored(long offset, long position) {}
 
@@ -55,7 +61,7 @@ final class OverlappingOffsets {
     /// A client got the stable offset.
     ///
     /// @param promised the [#lastCommitted] before it asked
-    void fetched(String client, StableOffsets.Fetched fetched, long promised) {
+    void fetched(String client, Fetched fetched, long promised) {
         if (fetched.metadata().isEmpty() && promised == NOWHERE) {
             return;
         }

@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.MemberBehaviour;
 
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -46,9 +47,9 @@ class SimClassicMember extends SimMember {
             ClientPromises promises,
             List<Integer> brokers,
             List<TopicPartition> subscribed,
-            Habits habits,
+            MemberBehaviour behaviour,
             long requestTimeoutMs) {
-        super(name, group, env, promises, brokers, subscribed, habits, requestTimeoutMs);
+        super(name, group, env, promises, brokers, subscribed, behaviour, requestTimeoutMs);
     }
 
     @Override
@@ -131,8 +132,8 @@ class SimClassicMember extends SimMember {
         JoinGroupRequestData body =
                 new JoinGroupRequestData()
                         .setGroupId(group)
-                        .setSessionTimeoutMs(habits.sessionTimeoutMs())
-                        .setRebalanceTimeoutMs(habits.rebalanceTimeoutMs())
+                        .setSessionTimeoutMs(behaviour.sessionTimeoutMs())
+                        .setRebalanceTimeoutMs(behaviour.rebalanceTimeoutMs())
                         .setMemberId(memberId)
                         .setProtocolType("consumer")
                         .setProtocols(protocols);
@@ -204,7 +205,7 @@ class SimClassicMember extends SimMember {
     private long beStable(long nowMs) {
         if (!heartbeatAsked && nowMs >= nextHeartbeatMs) {
             heartbeatAsked = true;
-            nextHeartbeatMs = nowMs + habits.heartbeatMs();
+            nextHeartbeatMs = nowMs + behaviour.heartbeatMs();
             HeartbeatRequestData body =
                     new HeartbeatRequestData()
                             .setGroupId(group)

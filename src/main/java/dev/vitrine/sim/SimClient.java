@@ -47,9 +47,6 @@ abstract class SimClient implements Node {
     /// share none, so a fetch that waits for records does not hold up a transaction.
     static final int TRANSACTIONS = 2;
 
-    /// The leader of a partition as this client knows it.
-    record Leader(int node, int epoch) {}
-
     private record Key(int node, int lane) implements Comparable<Key> {
         @Override
         public int compareTo(Key other) {
@@ -92,7 +89,7 @@ abstract class SimClient implements Node {
     private final List<String> topics;
     private final Map<Key, Connection> connections = new TreeMap<>();
     private final Map<Long, Connection> byNumber = new LinkedHashMap<>();
-    private final Map<TopicPartition, Leader> leaders = new TreeMap<>();
+    private final Map<TopicPartition, KnownLeader> leaders = new TreeMap<>();
     private final Map<String, Uuid> topicIds = new TreeMap<>();
     private int lastCorrelationId;
 
@@ -142,7 +139,7 @@ abstract class SimClient implements Node {
         return brokers.get(env.random().nextInt(brokers.size()));
     }
 
-    final @Nullable Leader leader(TopicPartition topicPartition) {
+    final @Nullable KnownLeader leader(TopicPartition topicPartition) {
         return leaders.get(topicPartition);
     }
 
@@ -405,15 +402,15 @@ abstract class SimClient implements Node {
     }
 
     private void learn(TopicPartition topicPartition, int node, int epoch) {
-        Leader known = leaders.get(topicPartition);
-        if (known != null && known.epoch > epoch) {
+        KnownLeader known = leaders.get(topicPartition);
+        if (known != null && known.epoch() > epoch) {
             wantsMetadata = true;
             return;
         }
         if (node < 0) {
             wantsMetadata = true;
         }
-        leaders.put(topicPartition, new Leader(node, epoch));
+        leaders.put(topicPartition, new KnownLeader(node, epoch));
     }
 
     @Override

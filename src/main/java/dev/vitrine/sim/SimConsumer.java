@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.FetchBehaviour;
 
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ final class SimConsumer extends SimClient {
             ClientPromises promises,
             List<Integer> brokers,
             List<TopicPartition> topicPartitions,
-            FetchLoop.Habits habits,
+            FetchBehaviour behaviour,
             boolean committedOnly,
             long requestTimeoutMs) {
         super(
@@ -29,7 +30,7 @@ final class SimConsumer extends SimClient {
                 topicPartitions.stream().map(TopicPartition::topic).distinct().toList(),
                 requestTimeoutMs);
         this.committedOnly = committedOnly;
-        fetches = new FetchLoop(this, habits);
+        fetches = new FetchLoop(this, behaviour);
         Map<TopicPartition, Long> startOffsets = new TreeMap<>();
         topicPartitions.forEach(topicPartition -> startOffsets.put(topicPartition, 0L));
         fetches.assign(startOffsets);

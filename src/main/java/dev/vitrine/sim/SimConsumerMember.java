@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.MemberBehaviour;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -50,9 +51,9 @@ final class SimConsumerMember extends SimMember {
             ClientPromises promises,
             List<Integer> brokers,
             List<TopicPartition> subscribed,
-            Habits habits,
+            MemberBehaviour behaviour,
             long requestTimeoutMs) {
-        super(name, group, env, promises, brokers, subscribed, habits, requestTimeoutMs);
+        super(name, group, env, promises, brokers, subscribed, behaviour, requestTimeoutMs);
         begin();
     }
 
@@ -155,7 +156,7 @@ final class SimConsumerMember extends SimMember {
     // ---- heartbeats -----------------------------------------------------------------------------
 
     private void heartbeat(long nowMs) {
-        nextHeartbeatMs = nowMs + habits.heartbeatMs();
+        nextHeartbeatMs = nowMs + behaviour.heartbeatMs();
         heartbeatAsked = true;
         ConsumerGroupHeartbeatRequestData body =
                 new ConsumerGroupHeartbeatRequestData()
@@ -163,7 +164,7 @@ final class SimConsumerMember extends SimMember {
                         .setMemberId(memberId)
                         .setMemberEpoch(generation);
         if (sendsAll) {
-            body.setRebalanceTimeoutMs(habits.rebalanceTimeoutMs())
+            body.setRebalanceTimeoutMs(behaviour.rebalanceTimeoutMs())
                     .setSubscribedTopicNames(
                             subscribed.stream().map(TopicPartition::topic).distinct().toList());
         }

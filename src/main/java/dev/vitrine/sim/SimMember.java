@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.MemberBehaviour;
 
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -31,15 +32,6 @@ import java.util.function.IntFunction;
 abstract class SimMember extends SimClient {
     static final long BACKOFF_MS = 50;
 
-    /// @param bothProtocols whether the group has members of both protocols
-    record Habits(
-            boolean bothProtocols,
-            int sessionTimeoutMs,
-            int rebalanceTimeoutMs,
-            int heartbeatMs,
-            int commitMs,
-            FetchLoop.Habits fetch) {}
-
     enum State {
         FINDING,
         JOINING,
@@ -50,7 +42,7 @@ abstract class SimMember extends SimClient {
 
     final String group;
     final List<TopicPartition> subscribed;
-    final Habits habits;
+    final MemberBehaviour behaviour;
     final FetchLoop fetches;
     State state = State.FINDING;
     String memberId = "";
@@ -79,7 +71,7 @@ abstract class SimMember extends SimClient {
             ClientPromises promises,
             List<Integer> brokers,
             List<TopicPartition> subscribed,
-            Habits habits,
+            MemberBehaviour behaviour,
             long requestTimeoutMs) {
         super(
                 name,
@@ -90,8 +82,8 @@ abstract class SimMember extends SimClient {
                 requestTimeoutMs);
         this.group = group;
         this.subscribed = subscribed;
-        this.habits = habits;
-        this.fetches = new FetchLoop(this, habits.fetch);
+        this.behaviour = behaviour;
+        this.fetches = new FetchLoop(this, behaviour.fetch());
     }
 
     String group() {
@@ -146,7 +138,7 @@ abstract class SimMember extends SimClient {
     /// one protocol can be replaced by a new one of the other, whose generations start again. So
     /// generations are not compared there; [GroupLogs] checks such groups.
     final void assigned(SortedSet<TopicPartition> topicPartitions) {
-        if (!habits.bothProtocols) {
+        if (!behaviour.bothProtocols()) {
             promises.assigned(group, generation, memberId, topicPartitions);
         }
     }
@@ -179,7 +171,7 @@ abstract class SimMember extends SimClient {
                 api,
                 version,
                 body,
-                api == ApiKeys.JOIN_GROUP ? habits.rebalanceTimeoutMs + 2_000L : 2_000L,
+                api == ApiKeys.JOIN_GROUP ? behaviour.rebalanceTimeoutMs() + 2_000L : 2_000L,
                 true,
                 answer -> {
                     if (of == stateNumber) {
@@ -288,7 +280,7 @@ abstract class SimMember extends SimClient {
     /// @return when it is time again
     long commitInTime(long nowMs, int version) {
         if (!commitAsked && nowMs >= nextCommitMs) {
-            nextCommitMs = nowMs + habits.commitMs;
+            nextCommitMs = nowMs + behaviour.commitMs();
             commit(version);
         }
         return commitAsked ? NEVER : nextCommitMs;

@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.TransactionOptions.TransactionBehaviour;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +31,11 @@ final class SimOverlappingProducer extends SimClient
             ClientPromises promises,
             List<Integer> brokers,
             TopicPartition partition,
-            TransactionLoop.Habits habits,
+            TransactionBehaviour behaviour,
             long requestTimeoutMs) {
         super(name, env, promises, brokers, List.of(partition.topic()), requestTimeoutMs);
         this.partition = partition;
-        this.transactions = new TransactionLoop(this, number, name, habits, this);
+        this.transactions = new TransactionLoop(this, number, name, behaviour, this);
         this.offsets = new StableOffsets(this, OverlappingOffsets.GROUP, List.of(partition));
     }
 

@@ -2,6 +2,8 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.FetchBehaviour;
+import dev.vitrine.sim.TransactionOptions.TransactionBehaviour;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +42,8 @@ final class SimPipeline extends SimClient implements TransactionLoop.Work, Trans
             List<Integer> brokers,
             List<TopicPartition> inputs,
             List<TopicPartition> outputs,
-            FetchLoop.Habits fetch,
-            TransactionLoop.Habits habits,
+            FetchBehaviour fetch,
+            TransactionBehaviour behaviour,
             long requestTimeoutMs) {
         super(
                 name,
@@ -56,7 +58,7 @@ final class SimPipeline extends SimClient implements TransactionLoop.Work, Trans
         this.group = GROUP + transactionalId;
         this.inputs = inputs;
         this.outputs = outputs;
-        this.transactions = new TransactionLoop(this, number, transactionalId, habits, this);
+        this.transactions = new TransactionLoop(this, number, transactionalId, behaviour, this);
         this.fetches = new FetchLoop(this, fetch);
         this.offsets = new StableOffsets(this, group, inputs);
     }

@@ -2,6 +2,9 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.FetchBehaviour;
+import dev.vitrine.sim.Options.MemberBehaviour;
+import dev.vitrine.sim.TransactionOptions.TransactionBehaviour;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +35,8 @@ final class SimPipelineMember extends SimClassicMember
             List<Integer> brokers,
             List<TopicPartition> inputs,
             List<TopicPartition> outputs,
-            FetchLoop.Habits fetch,
-            TransactionLoop.Habits habits,
+            FetchBehaviour fetch,
+            TransactionBehaviour behaviour,
             long requestTimeoutMs) {
         super(
                 name,
@@ -42,7 +45,7 @@ final class SimPipelineMember extends SimClassicMember
                 promises,
                 brokers,
                 inputs,
-                new Habits(
+                new MemberBehaviour(
                         false,
                         SESSION_TIMEOUT_MS,
                         REBALANCE_TIMEOUT_MS,
@@ -52,7 +55,7 @@ final class SimPipelineMember extends SimClassicMember
                 requestTimeoutMs);
         this.outputs = outputs;
         writesTo(TransactionOptions.RESULTS);
-        this.transactions = new TransactionLoop(this, number, name, habits, this);
+        this.transactions = new TransactionLoop(this, number, name, behaviour, this);
     }
 
     @Override

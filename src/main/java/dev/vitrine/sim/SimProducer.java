@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.ProducerBehaviour;
 
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -26,18 +27,6 @@ final class SimProducer extends SimClient {
     static final int BATCHES_WAITING_MAX = 20;
 
     static final long RETRY_BACKOFF_MS = 30;
-
-    /// @param acks -1, 0 or 1
-    /// @param gzip whether batches are compressed
-    record Habits(
-            short acks,
-            boolean idempotent,
-            int recordsPerBatchMax,
-            int valueBytesMax,
-            long intervalMsMax,
-            boolean gzip,
-            int produceVersionMax,
-            int timeoutMs) {}
 
     private static final class Batch {
         private final long[] ids;
@@ -78,7 +67,7 @@ final class SimProducer extends SimClient {
     }
 
     private final int number;
-    private final Habits habits;
+    private final ProducerBehaviour behaviour;
     private final List<TopicPartition> targets;
     private final Map<TopicPartition, Lane> lanes = new TreeMap<>();
     private boolean producing = true;
@@ -94,7 +83,7 @@ final class SimProducer extends SimClient {
             ClientPromises promises,
             List<Integer> brokers,
             List<TopicPartition> targets,
-            Habits habits,
+            ProducerBehaviour behaviour,
             long requestTimeoutMs) {
         super(
                 "producer-" + number,
@@ -104,7 +93,7 @@ final class SimProducer extends SimClient {
                 targets.stream().map(TopicPartition::topic).distinct().toList(),
                 requestTimeoutMs);
         this.number = number;
-        this.habits = habits;
+        this.behaviour = behaviour;
         this.targets = targets;
         targets.forEach(target -> lanes.put(target, new Lane()));
     }
@@ -133,16 +122,16 @@ final class SimProducer extends SimClient {
     @Override
     long act(long nowMs) {
         long next = NEVER;
-        if (habits.idempotent && producerId < 0) {
+        if (behaviour.idempotent() && producerId < 0) {
             return askProducerId(nowMs);
         }
         if (producing) {
             if (nowMs >= nextBatchMs) {
-                nextBatchMs = nowMs + 1 + env.random().nextLong(habits.intervalMsMax);
+                nextBatchMs = nowMs + 1 + env.random().nextLong(behaviour.intervalMsMax());
                 int waiting = lanes.values().stream().mapToInt(lane -> lane.waiting.size()).sum();
                 if (waiting < BATCHES_WAITING_MAX) {
                     TopicPartition target = targets.get(env.random().nextInt(targets.size()));
-                    enqueue(target, 1 + env.random().nextInt(habits.recordsPerBatchMax));
+                    enqueue(target, 1 + env.random().nextInt(behaviour.recordsPerBatchMax()));
                 }
             }
             next = nextBatchMs;
@@ -158,8 +147,8 @@ final class SimProducer extends SimClient {
         long[] ids = new long[records];
         byte[][] values = new byte[records][];
         for (int i = 0; i < records; i++) {
-            ids[i] = promises.newRecord(number, target, habits.acks, habits.idempotent);
-            values[i] = new byte[8 + env.random().nextInt(habits.valueBytesMax)];
+            ids[i] = promises.newRecord(number, target, behaviour.acks(), behaviour.idempotent());
+            values[i] = new byte[8 + env.random().nextInt(behaviour.valueBytesMax())];
             env.random().nextBytes(values[i]);
             ByteBuffer.wrap(values[i]).putLong(ids[i]);
         }
@@ -213,7 +202,7 @@ final class SimProducer extends SimClient {
         if (nowMs < lane.notBeforeMs) {
             return lane.notBeforeMs;
         }
-        Leader leader = leader(topicPartition);
+        KnownLeader leader = leader(topicPartition);
         if (leader == null || leader.node() < 0) {
             refreshMetadata();
             lane.notBeforeMs = nowMs + RETRY_BACKOFF_MS;
@@ -223,15 +212,15 @@ final class SimProducer extends SimClient {
             lane.number(batch, producerEpoch);
         }
         MemoryRecords records = records(topicPartition, lane, batch);
-        boolean answered = habits.acks != 0;
+        boolean answered = behaviour.acks() != 0;
         lane.inFlight = answered;
         ask(
                 leader.node(),
                 DATA,
                 ApiKeys.PRODUCE,
-                habits.produceVersionMax,
+                behaviour.produceVersionMax(),
                 version -> produce(topicPartition, records, version),
-                habits.timeoutMs + 500L,
+                behaviour.timeoutMs() + 500L,
                 answered,
                 body -> onAnswer(topicPartition, lane, batch, body),
                 () -> {
@@ -249,8 +238,8 @@ final class SimProducer extends SimClient {
     private ApiMessage produce(TopicPartition topicPartition, MemoryRecords records, int version) {
         return ProduceMessages.request(
                         version, topicPartition, topicId(topicPartition.topic()), records)
-                .setAcks(habits.acks)
-                .setTimeoutMs(habits.timeoutMs);
+                .setAcks(behaviour.acks())
+                .setTimeoutMs(behaviour.timeoutMs());
     }
 
     private MemoryRecords records(TopicPartition topicPartition, Lane lane, Batch batch) {
@@ -259,8 +248,8 @@ final class SimProducer extends SimClient {
         for (int i = 0; i < records.length; i++) {
             records[i] = RecordIds.record(topicPartition, batch.ids[i], dateMs, batch.values[i]);
         }
-        Compression compression = habits.gzip ? Compression.gzip().build() : Compression.NONE;
-        return habits.idempotent
+        Compression compression = behaviour.gzip() ? Compression.gzip().build() : Compression.NONE;
+        return behaviour.idempotent()
                 ? MemoryRecords.withIdempotentRecords(
                         compression, producerId, lane.producerEpoch, batch.sequence, records)
                 : MemoryRecords.withRecords(compression, records);
@@ -275,11 +264,11 @@ final class SimProducer extends SimClient {
         Errors error = Errors.forCode(answer.errorCode());
         if (error == Errors.NONE) {
             lane.waiting.remove();
-            promises.acknowledged(name, batch.ids, answer.baseOffset(), habits.acks);
-        } else if (error == Errors.DUPLICATE_SEQUENCE_NUMBER && habits.idempotent) {
+            promises.acknowledged(name, batch.ids, answer.baseOffset(), behaviour.acks());
+        } else if (error == Errors.DUPLICATE_SEQUENCE_NUMBER && behaviour.idempotent()) {
             lane.waiting.remove();
-            promises.acknowledged(name, batch.ids, -1, habits.acks);
-        } else if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && habits.idempotent) {
+            promises.acknowledged(name, batch.ids, -1, behaviour.acks());
+        } else if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && behaviour.idempotent()) {
             promises.rejections().arrived(name, answeredCorrelationId());
             lane.notBeforeMs = env.clock().nowMs() + RETRY_BACKOFF_MS;
             sendInNewEpoch(lane, batch);

@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.TransactionOptions.TransactionBehaviour;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ final class SimTransactionalProducer extends SimClient
             ClientPromises promises,
             List<Integer> brokers,
             List<TopicPartition> targets,
-            TransactionLoop.Habits habits,
+            TransactionBehaviour behaviour,
             long requestTimeoutMs) {
         super(
                 name,
@@ -46,7 +47,7 @@ final class SimTransactionalProducer extends SimClient
                 requestTimeoutMs);
         this.targets = targets;
         this.probe = new TransactionPlan(List.of(new TreeSet<>(targets)), null, true);
-        this.transactions = new TransactionLoop(this, number, transactionalId, habits, this);
+        this.transactions = new TransactionLoop(this, number, transactionalId, behaviour, this);
     }
 
     @Override

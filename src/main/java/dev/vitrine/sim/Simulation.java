@@ -5,6 +5,7 @@ import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.ProducerBehaviour;
 
 import org.jspecify.annotations.Nullable;
 
@@ -357,7 +358,7 @@ public final class Simulation {
         List<TopicPartition> topicPartitions = options.topicPartitions();
         for (int i = 0; i < options.producers().size(); i++) {
             int number = i;
-            SimProducer.Habits habits = options.producers().get(i);
+            ProducerBehaviour behaviour = options.producers().get(i);
             producers.add(
                     addClient(env ->
                             new SimProducer(
@@ -366,7 +367,7 @@ public final class Simulation {
                                     promises,
                                     brokers,
                                     topicPartitions,
-                                    habits,
+                                    behaviour,
                                     CLIENT_TIMEOUT_MS)));
         }
         for (int i = 0; i < options.readers(); i++) {
@@ -404,7 +405,7 @@ public final class Simulation {
                         promises,
                         brokers,
                         topicPartitions,
-                        group.habits(),
+                        group.behaviour(),
                         CLIENT_TIMEOUT_MS)
                 : new SimClassicMember(
                         name,
@@ -413,7 +414,7 @@ public final class Simulation {
                         promises,
                         brokers,
                         topicPartitions,
-                        group.habits(),
+                        group.behaviour(),
                         CLIENT_TIMEOUT_MS);
     }
 }

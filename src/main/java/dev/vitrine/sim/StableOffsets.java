@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Node;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.OverlappingOffsets.Fetched;
 
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -21,10 +22,6 @@ import java.util.function.Consumer;
 /// Asks for the offsets of a group, until no open transaction can change them (KIP-447).
 final class StableOffsets {
     private static final long BACKOFF_MS = 50;
-
-    /// @param offset -1 when the group has none
-    /// @param metadata the number of the transaction that committed it, or empty
-    record Fetched(long offset, String metadata) {}
 
     private final SimClient client;
     private final String group;

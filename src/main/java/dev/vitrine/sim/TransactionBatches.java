@@ -2,6 +2,7 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Node;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.TransactionOptions.BatchBehaviour;
 
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
@@ -25,9 +26,6 @@ final class TransactionBatches {
 
     /// One of this many batches without an answer is given up.
     private static final int GIVES_UP_EVERY = 4;
-
-    /// @param versionMax the last version of Produce that it uses
-    record Habits(int recordsMax, int valueBytesMax, int versionMax, int timeoutMs) {}
 
     enum State {
         OPEN,
@@ -54,7 +52,7 @@ final class TransactionBatches {
     private final SimClient client;
     private final int producer;
     private final String transactionalId;
-    private final Habits habits;
+    private final BatchBehaviour behaviour;
     private final RandomGenerator random;
     private final List<Batch> open = new ArrayList<>();
     private final Map<TopicPartition, Integer> nextSequences = new TreeMap<>();
@@ -63,11 +61,12 @@ final class TransactionBatches {
     private short epoch;
 
     /// @param producer its number in [ClientPromises]
-    TransactionBatches(SimClient client, int producer, String transactionalId, Habits habits) {
+    TransactionBatches(
+            SimClient client, int producer, String transactionalId, BatchBehaviour behaviour) {
         this.client = client;
         this.producer = producer;
         this.transactionalId = transactionalId;
-        this.habits = habits;
+        this.behaviour = behaviour;
         this.random = client.env.random();
     }
 
@@ -85,12 +84,12 @@ final class TransactionBatches {
     }
 
     private Batch batch(TransactionOutcomes.Transaction in, TopicPartition target) {
-        long[] ids = new long[1 + random.nextInt(habits.recordsMax)];
+        long[] ids = new long[1 + random.nextInt(behaviour.recordsMax())];
         SimpleRecord[] records = new SimpleRecord[ids.length];
         for (int i = 0; i < ids.length; i++) {
             ids[i] = client.promises.newRecord(producer, target, -1, true);
             client.promises.transactions().sends(in, target, ids[i]);
-            byte[] value = new byte[Long.BYTES + random.nextInt(habits.valueBytesMax)];
+            byte[] value = new byte[Long.BYTES + random.nextInt(behaviour.valueBytesMax())];
             ByteBuffer.wrap(value).putLong(ids[i]);
             records[i] = RecordIds.record(target, ids[i], client.env.clock().dateMs(), value);
         }
@@ -130,7 +129,7 @@ final class TransactionBatches {
     }
 
     private void send(Batch batch, long nowMs) {
-        SimClient.Leader leader = client.leader(batch.target);
+        KnownLeader leader = client.leader(batch.target);
         if (leader == null || leader.node() < 0) {
             client.refreshMetadata();
             batch.notBeforeMs = nowMs + BACKOFF_MS;
@@ -141,7 +140,7 @@ final class TransactionBatches {
                 leader.node(),
                 SimClient.TRANSACTIONS,
                 ApiKeys.PRODUCE,
-                habits.versionMax,
+                behaviour.versionMax(),
                 version ->
                         ProduceMessages.request(
                                         version,
@@ -150,8 +149,8 @@ final class TransactionBatches {
                                         batch.records)
                                 .setTransactionalId(transactionalId)
                                 .setAcks((short) -1)
-                                .setTimeoutMs(habits.timeoutMs),
-                habits.timeoutMs + 500L,
+                                .setTimeoutMs(behaviour.timeoutMs()),
+                behaviour.timeoutMs() + 500L,
                 true,
                 body -> {
                     if (open.contains(batch)) {

@@ -2,6 +2,8 @@ package dev.vitrine.sim;
 
 import dev.vitrine.env.Node;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.TransactionOptions.TransactionBehaviour;
+import dev.vitrine.sim.TransactionOutcomes.Producer;
 
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
@@ -46,11 +48,6 @@ final class TransactionLoop {
     /// The longest pause before a fenced producer begins again.
     private static final int FENCED_MS_MAX = 2_000;
 
-    /// @param version `transaction.version`, 1 or 2
-    /// @param timeoutMs `transaction.timeout.ms`
-    /// @param pauseMsMax the longest usual pause between two steps
-    record Habits(int version, int timeoutMs, long pauseMsMax, TransactionBatches.Habits batches) {}
-
     /// The client that decides what is in the transactions.
     interface Work {
         /// A producer session began: all earlier transactions with the transactional id have ended.
@@ -76,7 +73,7 @@ final class TransactionLoop {
 
     private final SimClient client;
     private final String transactionalId;
-    private final Habits habits;
+    private final TransactionBehaviour behaviour;
     private final Work work;
     private final TransactionOutcomes outcomes;
     private final RandomGenerator random;
@@ -106,10 +103,14 @@ final class TransactionLoop {
     private boolean needsNewEpoch;
 
     TransactionLoop(
-            SimClient client, int producer, String transactionalId, Habits habits, Work work) {
+            SimClient client,
+            int producer,
+            String transactionalId,
+            TransactionBehaviour behaviour,
+            Work work) {
         this.client = client;
         this.transactionalId = transactionalId;
-        this.habits = habits;
+        this.behaviour = behaviour;
         this.work = work;
         this.outcomes = client.promises.transactions();
         this.random = client.env.random();
@@ -119,7 +120,8 @@ final class TransactionLoop {
                         SimClient.TRANSACTIONS,
                         CoordinatorType.TRANSACTION,
                         transactionalId);
-        this.batches = new TransactionBatches(client, producer, transactionalId, habits.batches);
+        this.batches =
+                new TransactionBatches(client, producer, transactionalId, behaviour.batches());
     }
 
     /// Ends after the current transaction.
@@ -173,7 +175,7 @@ final class TransactionLoop {
             // Only an abort succeeds after a time-out, and answers with the next epoch.
             commits &= random.nextBoolean();
         }
-        long longest = isLong ? 2L * habits.timeoutMs : habits.pauseMsMax;
+        long longest = isLong ? 2L * behaviour.timeoutMs() : behaviour.pauseMsMax();
         notBeforeMs = client.env.clock().nowMs() + random.nextLong(longest + 1);
     }
 
@@ -285,7 +287,7 @@ final class TransactionLoop {
                 5,
                 new InitProducerIdRequestData()
                         .setTransactionalId(transactionalId)
-                        .setTransactionTimeoutMs(habits.timeoutMs)
+                        .setTransactionTimeoutMs(behaviour.timeoutMs())
                         .setProducerId(producerId)
                         .setProducerEpoch(epoch),
                 body -> {
@@ -312,13 +314,13 @@ final class TransactionLoop {
         batches.sessionBegan(producerId, epoch);
     }
 
-    private TransactionMessages.Producer producer() {
-        return new TransactionMessages.Producer(transactionalId, producerId, epoch);
+    private Producer producer() {
+        return new Producer(transactionalId, producerId, epoch);
     }
 
     /// Whether brokers add the partitions.
     private boolean leavesAdding() {
-        return habits.version >= 2;
+        return behaviour.version() >= 2;
     }
 
     private long begin(long nowMs) {

@@ -1,6 +1,7 @@
 package dev.vitrine.sim;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.TransactionOutcomes.Producer;
 
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
@@ -18,9 +19,6 @@ import java.util.SortedSet;
 /// The requests of transactional producers that name partitions, and the errors in their answers.
 final class TransactionMessages {
     private TransactionMessages() {}
-
-    /// A producer with its transactional id.
-    record Producer(String transactionalId, long id, short epoch) {}
 
     /// Whether an error says that the transactional id has used up its epochs, and has the next
     /// producer id now.
@@ -41,9 +39,9 @@ final class TransactionMessages {
             topic.partitions().add(each.partition());
         }
         return new AddPartitionsToTxnRequestData()
-                .setV3AndBelowTransactionalId(producer.transactionalId)
-                .setV3AndBelowProducerId(producer.id)
-                .setV3AndBelowProducerEpoch(producer.epoch)
+                .setV3AndBelowTransactionalId(producer.transactionalId())
+                .setV3AndBelowProducerId(producer.id())
+                .setV3AndBelowProducerEpoch(producer.epoch())
                 .setV3AndBelowTopics(topics);
     }
 
@@ -64,9 +62,9 @@ final class TransactionMessages {
             Producer producer, TransactionPlan.Offsets offsets, int transaction) {
         TxnOffsetCommitRequestData body =
                 new TxnOffsetCommitRequestData()
-                        .setTransactionalId(producer.transactionalId)
-                        .setProducerId(producer.id)
-                        .setProducerEpoch(producer.epoch)
+                        .setTransactionalId(producer.transactionalId())
+                        .setProducerId(producer.id())
+                        .setProducerEpoch(producer.epoch())
                         .setGroupId(offsets.group())
                         .setMemberId(offsets.memberId())
                         .setGenerationIdOrMemberEpoch(offsets.generation());

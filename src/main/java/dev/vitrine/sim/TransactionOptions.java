@@ -55,8 +55,21 @@ record TransactionOptions(
         }
     }
 
+    /// How a client runs its transactions.
+    ///
+    /// @param version `transaction.version`, 1 or 2
+    /// @param timeoutMs `transaction.timeout.ms`
+    /// @param pauseMsMax the longest usual pause between two steps
+    record TransactionBehaviour(
+            int version, int timeoutMs, long pauseMsMax, BatchBehaviour batches) {}
+
+    /// How a client writes the batches of a transaction.
+    ///
+    /// @param versionMax the last version of Produce that it uses
+    record BatchBehaviour(int recordsMax, int valueBytesMax, int versionMax, int timeoutMs) {}
+
     /// Clients that belong together.
-    record Session(String name, Kind kind, int clients, TransactionLoop.Habits habits) {}
+    record Session(String name, Kind kind, int clients, TransactionBehaviour behaviour) {}
 
     boolean hasPipeline() {
         return sessions.stream()
@@ -73,11 +86,11 @@ record TransactionOptions(
             Kind kind = USUAL_KINDS.get(random.nextInt(USUAL_KINDS.size()));
             sessions.add(
                     new Session(
-                            kind.prefix + "-" + i, kind, 1 + random.nextInt(2), habits(random)));
+                            kind.prefix + "-" + i, kind, 1 + random.nextInt(2), behaviour(random)));
         }
         if (ofRare.nextInt(3) == 0) {
             Kind kind = Kind.OVERLAPPING;
-            sessions.add(new Session(kind.prefix, kind, 2 + ofRare.nextInt(2), habits(ofRare)));
+            sessions.add(new Session(kind.prefix, kind, 2 + ofRare.nextInt(2), behaviour(ofRare)));
         }
         int firstEpoch =
                 ofRare.nextInt(3) == 0 ? LAST_EPOCH - ofRare.nextInt(EPOCHS_LEFT_MAX + 1) : 0;
@@ -89,13 +102,13 @@ record TransactionOptions(
                 settings(random, brokers));
     }
 
-    private static TransactionLoop.Habits habits(RandomGenerator random) {
+    private static TransactionBehaviour behaviour(RandomGenerator random) {
         int version = 1 + random.nextInt(2);
-        return new TransactionLoop.Habits(
+        return new TransactionBehaviour(
                 version,
                 500 + random.nextInt(3_500),
                 LONGEST_PAUSES_MS[random.nextInt(LONGEST_PAUSES_MS.length)],
-                new TransactionBatches.Habits(
+                new BatchBehaviour(
                         1 + random.nextInt(5),
                         1 + random.nextInt(200),
                         version == 1 ? 9 + random.nextInt(3) : 12 + random.nextInt(2),

@@ -31,9 +31,12 @@ final class TransactionOutcomes {
     static final String STABLE = "the last stable offset does not pass an open transaction";
     static final String STABLE_GROWS = "a leader's last stable offset does not decrease";
 
+    /// A producer with its transactional id.
+    record Producer(String transactionalId, long id, short epoch) {}
+
     /// A transaction as its producer sees it.
     static final class Transaction {
-        private final TransactionMessages.Producer producer;
+        private final Producer producer;
         private final int number;
 
         /// The ids of its records, by partition.
@@ -51,7 +54,7 @@ final class TransactionOutcomes {
         /// Where the logs have a marker for it: whether that commits.
         private final Map<TopicPartition, Boolean> markers = new TreeMap<>();
 
-        private Transaction(TransactionMessages.Producer producer, int number) {
+        private Transaction(Producer producer, int number) {
             this.producer = producer;
             this.number = number;
         }
@@ -138,7 +141,7 @@ final class TransactionOutcomes {
 
     // ---- producers ------------------------------------------------------------------------------
 
-    Transaction begin(TransactionMessages.Producer producer) {
+    Transaction begin(Producer producer) {
         Transaction next = new Transaction(producer, transactions.size());
         transactions.add(next);
         return next;
@@ -178,7 +181,7 @@ final class TransactionOutcomes {
 
     /// A coordinator gave a producer its id and epoch. The marker that fences it needs a higher
     /// one.
-    void epochGiven(TransactionMessages.Producer producer) {
+    void epochGiven(Producer producer) {
         if (producer.epoch() < 0 || producer.epoch() > TransactionOptions.LAST_EPOCH) {
             report.broken(CAN_BE_FENCED, producer.toString());
         }
@@ -193,7 +196,7 @@ final class TransactionOutcomes {
     /// answer can be slow, so that a later session has begun a transaction already.
     ///
     /// @param begunBefore the [#begunCount] when the producer asked
-    void sessionBegan(TransactionMessages.Producer session, int begunBefore) {
+    void sessionBegan(Producer session, int begunBefore) {
         for (Transaction each : transactions) {
             if (each.producer.transactionalId().equals(session.transactionalId())) {
                 each.isFenced |=
@@ -389,7 +392,7 @@ final class TransactionOutcomes {
 
     /// A leader told a reader its last stable offset.
     void stableOffsetTold(
-            String reader, TopicPartition place, SimClient.Leader leader, long lastStableOffset) {
+            String reader, TopicPartition place, KnownLeader leader, long lastStableOffset) {
         String key = reader + " of " + place + " by " + leader;
         Long before = toldStable.put(key, lastStableOffset);
         if (before != null && before > lastStableOffset) {

@@ -79,7 +79,7 @@ final class TransactionalClients {
                             promises,
                             options.brokers(),
                             options.topicPartitions(),
-                            session.habits(),
+                            session.behaviour(),
                             requestTimeoutMs);
             case PIPELINE ->
                     new SimPipeline(
@@ -92,7 +92,7 @@ final class TransactionalClients {
                             partitions(false),
                             partitions(true),
                             options.fetch(),
-                            session.habits(),
+                            session.behaviour(),
                             requestTimeoutMs);
             case GROUP ->
                     new SimPipelineMember(
@@ -105,7 +105,7 @@ final class TransactionalClients {
                             partitions(false),
                             partitions(true),
                             options.fetch(),
-                            session.habits(),
+                            session.behaviour(),
                             requestTimeoutMs);
             case OVERLAPPING ->
                     new SimOverlappingProducer(
@@ -115,7 +115,7 @@ final class TransactionalClients {
                             promises,
                             options.brokers(),
                             partitions(false).getFirst(),
-                            session.habits(),
+                            session.behaviour(),
                             requestTimeoutMs);
         };
     }

@@ -11,8 +11,8 @@ import java.util.EnumSet;
 final class DrawnFaultsTest {
     @Test
     void everyFaultIsDrawnExceptRepairsAndThoseOfHeldFrames() {
-        assertThat(EnumSet.complementOf(EnumSet.copyOf(Nemesis.VERBS)))
-                .as("faults that no simulation draws: add new ones to Nemesis.VERBS")
+        assertThat(EnumSet.complementOf(EnumSet.copyOf(Options.VERBS)))
+                .as("faults that no simulation draws: add new ones to Options.VERBS")
                 .containsExactlyInAnyOrder(
                         FaultVerb.RESTART,
                         FaultVerb.RESUME,

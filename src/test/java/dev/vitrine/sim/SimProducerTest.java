@@ -8,6 +8,7 @@ import dev.vitrine.env.Node;
 import dev.vitrine.env.Peer;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.Options.ProducerBehaviour;
 import dev.vitrine.wire.Frames;
 
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -71,14 +72,20 @@ final class SimProducerTest {
                         new CommittedLogs((topicPartition, batch) -> {}, report),
                         new ClusterView(new CoverageCounts()),
                         report);
-        var habits = new SimProducer.Habits((short) -1, true, 1, 8, 100, false, 13, 500);
+        var behaviour = new ProducerBehaviour((short) -1, true, 1, 8, 100, false, 13, 500);
         world.add(1, new ScriptedBroker(), new SimDisk(world.stream("disk", 1))).start();
         Machine client =
                 world.add(
                         CLIENT,
                         new Programs.ClientProgram(env ->
                                 new SimProducer(
-                                        0, env, promises, List.of(1), List.of(PLACE), habits, 500)),
+                                        0,
+                                        env,
+                                        promises,
+                                        List.of(1),
+                                        List.of(PLACE),
+                                        behaviour,
+                                        500)),
                         new SimDisk(world.stream("disk", CLIENT)));
         client.start();
         client.input(node -> ((SimProducer) node).stopProducing());

@@ -8,6 +8,7 @@ import dev.vitrine.config.Settings;
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.sim.Options.ProducerBehaviour;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,7 @@ final class SlowLinkTest {
                                                 PLACE.topic(), 1, (short) 3, Map.of())),
                                 TIMEOUT_MS));
         await(partition -> partition.isr().size() == 3);
-        var habits = new SimProducer.Habits((short) -1, true, 1, 8, 5, false, 13, TIMEOUT_MS);
+        var behaviour = new ProducerBehaviour((short) -1, true, 1, 8, 5, false, 13, TIMEOUT_MS);
         client(
                 1_001,
                 env ->
@@ -76,7 +77,7 @@ final class SlowLinkTest {
                                 invariants.ledger(),
                                 NODES,
                                 List.of(PLACE),
-                                habits,
+                                behaviour,
                                 TIMEOUT_MS));
     }
 

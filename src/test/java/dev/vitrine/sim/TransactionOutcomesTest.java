@@ -3,7 +3,7 @@ package dev.vitrine.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.TransactionMessages.Producer;
+import dev.vitrine.sim.TransactionOutcomes.Producer;
 
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.ControlRecordType;
