@@ -188,7 +188,7 @@ final class ArchitectureTest {
     @Test
     void packagesHaveNoCycles() {
         check(
-                slices().matching("dev.vitrine.(*)..")
+                slices().matching("dev.vitrine.(**)")
                         .should()
                         .beFreeOfCycles()
                         .because(

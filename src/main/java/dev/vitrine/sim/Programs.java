@@ -7,6 +7,10 @@ import dev.vitrine.env.Listener;
 import dev.vitrine.env.Node;
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.sim.clients.SimClient;
+import dev.vitrine.sim.faults.FaultyNode;
+import dev.vitrine.sim.faults.PlantedBug;
+import dev.vitrine.sim.world.Program;
 
 import java.util.List;
 import java.util.function.Consumer;

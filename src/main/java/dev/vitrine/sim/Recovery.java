@@ -5,6 +5,18 @@ import dev.vitrine.broker.NodeState;
 import dev.vitrine.event.Event.QuorumRole;
 import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.checks.ClusterView;
+import dev.vitrine.sim.checks.Invariants;
+import dev.vitrine.sim.clients.SimClient;
+import dev.vitrine.sim.clients.SimConsumer;
+import dev.vitrine.sim.clients.SimMember;
+import dev.vitrine.sim.clients.SimProducer;
+import dev.vitrine.sim.clients.TransactionalClients;
+import dev.vitrine.sim.world.Machine;
+import dev.vitrine.sim.world.Options;
+import dev.vitrine.sim.world.Trace;
+import dev.vitrine.sim.world.Violation;
+import dev.vitrine.sim.world.World;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,9 @@
 package dev.vitrine.sim;
 
+import dev.vitrine.sim.checks.CoverageCounts;
+import dev.vitrine.sim.faults.PlantedBug;
+import dev.vitrine.sim.world.Trace;
+
 import java.io.PrintStream;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -8,7 +8,17 @@ import dev.vitrine.env.Node;
 import dev.vitrine.env.Peer;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.Options.ProducerBehaviour;
+import dev.vitrine.sim.checks.ClientPromises;
+import dev.vitrine.sim.checks.ClusterView;
+import dev.vitrine.sim.checks.CommittedLogs;
+import dev.vitrine.sim.checks.CoverageCounts;
+import dev.vitrine.sim.clients.SimProducer;
+import dev.vitrine.sim.world.Machine;
+import dev.vitrine.sim.world.Network;
+import dev.vitrine.sim.world.Options.ProducerBehaviour;
+import dev.vitrine.sim.world.Program;
+import dev.vitrine.sim.world.SimDisk;
+import dev.vitrine.sim.world.World;
 import dev.vitrine.wire.Frames;
 
 import org.apache.kafka.common.message.ApiVersionsResponseData;

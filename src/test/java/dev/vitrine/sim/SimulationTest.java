@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.vitrine.SealedRecords;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.sim.checks.CoverageCounts;
+import dev.vitrine.sim.faults.PlantedBug;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;

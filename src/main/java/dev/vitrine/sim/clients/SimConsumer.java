@@ -1,0 +1,53 @@
+package dev.vitrine.sim.clients;
+
+import dev.vitrine.env.Environment;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.checks.ClientPromises;
+import dev.vitrine.sim.world.Options.FetchBehaviour;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Reads its partitions from their start, without a group.
+public final class SimConsumer extends SimClient {
+    private final FetchLoop fetches;
+    private final boolean committedOnly;
+
+    public SimConsumer(
+            String name,
+            Environment env,
+            ClientPromises promises,
+            List<Integer> brokers,
+            List<TopicPartition> topicPartitions,
+            FetchBehaviour behaviour,
+            boolean committedOnly,
+            long requestTimeoutMs) {
+        super(
+                name,
+                env,
+                promises,
+                brokers,
+                topicPartitions.stream().map(TopicPartition::topic).distinct().toList(),
+                requestTimeoutMs);
+        this.committedOnly = committedOnly;
+        fetches = new FetchLoop(this, behaviour);
+        Map<TopicPartition, Long> startOffsets = new TreeMap<>();
+        topicPartitions.forEach(topicPartition -> startOffsets.put(topicPartition, 0L));
+        fetches.assign(startOffsets);
+    }
+
+    @Override
+    public boolean readsCommittedOnly() {
+        return committedOnly;
+    }
+
+    public Map<TopicPartition, Long> positions() {
+        return fetches.positions();
+    }
+
+    @Override
+    long act(long nowMs) {
+        return fetches.act(nowMs);
+    }
+}

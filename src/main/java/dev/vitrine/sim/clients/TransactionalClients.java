@@ -1,0 +1,162 @@
+package dev.vitrine.sim.clients;
+
+import dev.vitrine.env.Environment;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.sim.checks.ClientPromises;
+import dev.vitrine.sim.world.Machine;
+import dev.vitrine.sim.world.Options;
+import dev.vitrine.sim.world.TransactionOptions;
+import dev.vitrine.sim.world.World;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// The producers and pipelines of a run that write transactions, and the readers of committed
+/// transactions.
+public final class TransactionalClients {
+    /// The first number of a transactional producer in [ClientPromises].
+    private static final int NUMBERS_FROM = 100;
+
+    private final Options options;
+    private final ClientPromises promises;
+    private final long requestTimeoutMs;
+    private final List<Machine> readers = new ArrayList<>();
+    private final List<Machine> writers = new ArrayList<>();
+
+    /// One client of each transactional id, which works until everything is done.
+    private final List<Machine> last = new ArrayList<>();
+
+    private final ClientCrashes crashes;
+
+    /// @param add adds a machine for a client
+    public TransactionalClients(
+            World world,
+            Options options,
+            ClientPromises promises,
+            Function<Function<Environment, SimClient>, Machine> add,
+            long requestTimeoutMs) {
+        this.options = options;
+        this.promises = promises;
+        this.requestTimeoutMs = requestTimeoutMs;
+        for (TransactionOptions.Session session : options.transactions().sessions()) {
+            for (int i = 0; i < session.clients(); i++) {
+                String name = session.name() + "-" + i;
+                int number = NUMBERS_FROM + writers.size();
+                Machine writer = add.apply(env -> writer(name, number, session, env));
+                writers.add(writer);
+                if (i == 0
+                        || session.kind() == TransactionOptions.Kind.GROUP
+                        || session.kind() == TransactionOptions.Kind.OVERLAPPING) {
+                    last.add(writer);
+                }
+            }
+        }
+        for (int i = 0; i < options.transactions().readers(); i++) {
+            String name = "committed-reader-" + i;
+            readers.add(
+                    add.apply(env ->
+                            new SimConsumer(
+                                    name,
+                                    env,
+                                    promises,
+                                    options.brokers(),
+                                    options.topicPartitions(),
+                                    options.fetch(),
+                                    true,
+                                    requestTimeoutMs)));
+        }
+        this.crashes =
+                new ClientCrashes(world, writers, options.transactions().crashIntervalMsMax());
+    }
+
+    private SimClient writer(
+            String name, int number, TransactionOptions.Session session, Environment env) {
+        return switch (session.kind()) {
+            case PRODUCER ->
+                    new SimTransactionalProducer(
+                            name,
+                            number,
+                            session.name(),
+                            env,
+                            promises,
+                            options.brokers(),
+                            options.topicPartitions(),
+                            session.behaviour(),
+                            requestTimeoutMs);
+            case PIPELINE ->
+                    new SimPipeline(
+                            name,
+                            number,
+                            session.name(),
+                            env,
+                            promises,
+                            options.brokers(),
+                            partitions(false),
+                            partitions(true),
+                            options.fetch(),
+                            session.behaviour(),
+                            requestTimeoutMs);
+            case GROUP ->
+                    new SimPipelineMember(
+                            name,
+                            number,
+                            SimPipeline.GROUP + session.name(),
+                            env,
+                            promises,
+                            options.brokers(),
+                            partitions(false),
+                            partitions(true),
+                            options.fetch(),
+                            session.behaviour(),
+                            requestTimeoutMs);
+            case OVERLAPPING ->
+                    new SimOverlappingProducer(
+                            name,
+                            number,
+                            env,
+                            promises,
+                            options.brokers(),
+                            partitions(false).getFirst(),
+                            session.behaviour(),
+                            requestTimeoutMs);
+        };
+    }
+
+    private List<TopicPartition> partitions(boolean ofResults) {
+        return options.topicPartitions().stream()
+                .filter(each -> Options.Topic.keepsEverything(each.topic()))
+                .filter(each -> each.topic().equals(TransactionOptions.RESULTS) == ofResults)
+                .toList();
+    }
+
+    public List<Machine> readers() {
+        return readers;
+    }
+
+    public void start() {
+        writers.forEach(Machine::start);
+        crashes.begin();
+    }
+
+    /// One client of each transactional id finishes its work, and the others end.
+    public void finish() {
+        crashes.end();
+        for (Machine writer : writers) {
+            boolean isLast = last.contains(writer);
+            writer.input(node -> ((TransactionalClient) node).finish(isLast));
+        }
+    }
+
+    /// The work that is left; null when there is none.
+    public @Nullable String pending() {
+        return writers.stream()
+                .map(Machine::node)
+                .map(node -> node instanceof TransactionalClient client ? client.pending() : "")
+                .filter(words -> !words.isEmpty())
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,25 @@
+package dev.vitrine.sim.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.fault.FaultVerb;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.EnumSet;
+
+final class DrawnFaultsTest {
+    @Test
+    void everyFaultIsDrawnExceptRepairsAndThoseOfHeldFrames() {
+        assertThat(EnumSet.complementOf(EnumSet.copyOf(Options.VERBS)))
+                .as("faults that no simulation draws: add new ones to Options.VERBS")
+                .containsExactlyInAnyOrder(
+                        FaultVerb.RESTART,
+                        FaultVerb.RESUME,
+                        FaultVerb.MEND_DISK,
+                        FaultVerb.HEAL,
+                        FaultVerb.RELEASE,
+                        FaultVerb.DELIVER,
+                        FaultVerb.SWALLOW);
+    }
+}
