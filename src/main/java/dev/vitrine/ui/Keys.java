@@ -25,7 +25,8 @@ import java.util.Set;
 /// The window's keys. They work everywhere except in text fields. Space presses a button that the
 /// user has moved to with keys; otherwise it goes on in the lesson, or pauses or resumes time.
 final class Keys {
-    interface Actions {
+    /// What keys do to the cluster, its time and the selection.
+    interface RunActions {
         void kill();
 
         /// Like [#kill], but the disk loses all unflushed data.
@@ -50,23 +51,6 @@ final class Keys {
 
         void selectNothing();
 
-        /// Shows the causes of the selected item's last change.
-        void why();
-
-        void copyAddress();
-
-        void toggleTheme();
-
-        void toggleProjector();
-
-        /// Makes everything larger, or with -1 smaller.
-        void enlarge(int step);
-
-        /// Zooms the stage in, with -1 out, with 0 to fit the window.
-        void zoom(int step);
-
-        void savePicture();
-
         /// Pauses or resumes time.
         void togglePause();
 
@@ -86,6 +70,26 @@ final class Keys {
 
         /// Undoes the last action.
         void undo();
+    }
+
+    /// What keys do to the panels, the sheets and the appearance.
+    interface WindowActions {
+        /// Shows the causes of the selected item's last change.
+        void why();
+
+        void copyAddress();
+
+        void toggleTheme();
+
+        void toggleProjector();
+
+        /// Makes everything larger, or with -1 smaller.
+        void enlarge(int step);
+
+        /// Zooms the stage in, with -1 out, with 0 to fit the window.
+        void zoom(int step);
+
+        void savePicture();
 
         /// Hides or shows a panel.
         void togglePanel(Side panel);
@@ -106,7 +110,10 @@ final class Keys {
 
         /// Whether a form is open. Then letter keys do nothing.
         boolean isFormOpen();
+    }
 
+    /// What keys do in a lesson.
+    interface LessonActions {
         /// Whether the lesson view is shown. Then keys answer questions and go on in the lesson.
         boolean isLessonShown();
 
@@ -136,15 +143,19 @@ final class Keys {
     private static final long TRAVEL_MS = 1_000;
 
     private final Scene scene;
-    private final Actions actions;
+    private final RunActions run;
+    private final WindowActions window;
+    private final LessonActions lesson;
 
     /// Whether the user has clicked since a key last moved the focus. Then the focus is on a
     /// control by chance, and the user does not mean to press that control again.
     private boolean hasClicked;
 
-    Keys(Scene scene, Actions actions) {
+    Keys(Scene scene, RunActions run, WindowActions window, LessonActions lesson) {
         this.scene = scene;
-        this.actions = actions;
+        this.run = run;
+        this.window = window;
+        this.lesson = lesson;
     }
 
     void install() {
@@ -164,31 +175,30 @@ final class Keys {
             }
             return;
         }
-        if (actions.isLecture()) {
+        if (lesson.isLecture()) {
             return;
         }
         if (event.getCode() == KeyCode.F5) {
-            actions.lecture();
+            lesson.lecture();
             event.consume();
             return;
         }
-        if (actions.isLessonShown()) {
+        if (lesson.isLessonShown()) {
             if (inLesson(event)) {
                 event.consume();
             }
             return;
         }
-        boolean typing = isTyping(scene.getFocusOwner()) || actions.isFormOpen();
+        boolean typing = isTyping(scene.getFocusOwner()) || window.isFormOpen();
         boolean done =
                 switch (event.getCode()) {
-                    case F7 -> done(() -> actions.togglePanel(Side.LEFT));
-                    case F8 -> done(() -> actions.togglePanel(Side.BOTTOM));
-                    case F9 -> done(() -> actions.togglePanel(Side.RIGHT));
-                    case F10 -> done(actions::deliver);
-                    case F6 -> done(() -> actions.goToPart(event.isShiftDown() ? -1 : 1));
-                    case F1 -> done(actions::toggleSheet);
-                    case ESCAPE ->
-                            actions.closeSheet() || (!typing && done(actions::selectNothing));
+                    case F7 -> done(() -> window.togglePanel(Side.LEFT));
+                    case F8 -> done(() -> window.togglePanel(Side.BOTTOM));
+                    case F9 -> done(() -> window.togglePanel(Side.RIGHT));
+                    case F10 -> done(run::deliver);
+                    case F6 -> done(() -> window.goToPart(event.isShiftDown() ? -1 : 1));
+                    case F1 -> done(window::toggleSheet);
+                    case ESCAPE -> window.closeSheet() || (!typing && done(run::selectNothing));
                     default -> !typing && (event.isShiftDown() ? withShift(event) : letter(event));
                 };
         if (done) {
@@ -204,12 +214,12 @@ final class Keys {
             case SPACE, ENTER -> {
                 boolean types = takesSpace(owner) && !"number".equals(owner.getId());
                 boolean presses = isPressed(owner) && !"main-button".equals(owner.getId());
-                yield !types && !presses && done(actions::goOnInLesson);
+                yield !types && !presses && done(lesson::goOnInLesson);
             }
-            case BACK_SPACE -> !isTyping(owner) && done(actions::goBackInLesson);
-            case F1 -> done(actions::toggleSheet);
-            case ESCAPE -> actions.closeSheet();
-            default -> !isTyping(owner) && isDigit(event) && actions.answer(digit(event));
+            case BACK_SPACE -> !isTyping(owner) && done(lesson::goBackInLesson);
+            case F1 -> done(window::toggleSheet);
+            case ESCAPE -> window.closeSheet();
+            default -> !isTyping(owner) && isDigit(event) && lesson.answer(digit(event));
         };
     }
 
@@ -226,22 +236,22 @@ final class Keys {
     /// The platform's shortcut key. On many keyboards plus is typed with another key.
     private boolean shortcut(KeyEvent event) {
         return switch (event.getCode()) {
-            case S -> done(actions::savePicture);
-            case Z -> !isTyping(scene.getFocusOwner()) && done(actions::undo);
-            case PLUS, EQUALS, ADD -> done(() -> actions.enlarge(1));
-            case MINUS, SUBTRACT -> done(() -> actions.enlarge(-1));
+            case S -> done(window::savePicture);
+            case Z -> !isTyping(scene.getFocusOwner()) && done(run::undo);
+            case PLUS, EQUALS, ADD -> done(() -> window.enlarge(1));
+            case MINUS, SUBTRACT -> done(() -> window.enlarge(-1));
             default -> false;
         };
     }
 
     private boolean withShift(KeyEvent event) {
         return switch (event.getCode()) {
-            case K -> done(actions::losePower);
-            case LEFT -> done(() -> actions.travel(-TRAVEL_MS));
-            case RIGHT -> done(() -> actions.travel(TRAVEL_MS));
-            case END -> done(actions::goLive);
-            case UP -> !hasOwnArrows() && done(() -> actions.goToTrouble(-1));
-            case DOWN -> !hasOwnArrows() && done(() -> actions.goToTrouble(1));
+            case K -> done(run::losePower);
+            case LEFT -> done(() -> run.travel(-TRAVEL_MS));
+            case RIGHT -> done(() -> run.travel(TRAVEL_MS));
+            case END -> done(run::goLive);
+            case UP -> !hasOwnArrows() && done(() -> run.goToTrouble(-1));
+            case DOWN -> !hasOwnArrows() && done(() -> run.goToTrouble(1));
             default -> false;
         };
     }
@@ -250,31 +260,31 @@ final class Keys {
         return switch (event.getCode()) {
             case SPACE ->
                     !isPressed(scene.getFocusOwner())
-                            && (actions.goOnInLesson() || done(actions::togglePause));
-            case K -> done(actions::kill);
-            case S -> done(actions::stop);
-            case R -> done(actions::restart);
-            case F -> done(actions::togglePauseOfBroker);
-            case D -> done(actions::toggleDisk);
-            case G -> done(actions::fork);
-            case M -> done(actions::toggleMetrics);
-            case W -> done(actions::why);
-            case C -> done(actions::copyAddress);
-            case P -> done(actions::toggleProjector);
-            case T -> done(actions::toggleTheme);
+                            && (lesson.goOnInLesson() || done(run::togglePause));
+            case K -> done(run::kill);
+            case S -> done(run::stop);
+            case R -> done(run::restart);
+            case F -> done(run::togglePauseOfBroker);
+            case D -> done(run::toggleDisk);
+            case G -> done(run::fork);
+            case M -> done(window::toggleMetrics);
+            case W -> done(window::why);
+            case C -> done(window::copyAddress);
+            case P -> done(window::toggleProjector);
+            case T -> done(window::toggleTheme);
             case DOWN -> arrow(1);
             case UP -> arrow(-1);
             default -> {
                 int digit = isDigit(event) ? digit(event) : -1;
                 yield digit >= 0
-                        && (actions.answer(digit)
-                                || (digit > 0 && done(() -> actions.selectBroker(digit))));
+                        && (lesson.answer(digit)
+                                || (digit > 0 && done(() -> run.selectBroker(digit))));
             }
         };
     }
 
     private boolean arrow(int step) {
-        return !hasOwnArrows() && done(() -> actions.selectNextBroker(step));
+        return !hasOwnArrows() && done(() -> run.selectNextBroker(step));
     }
 
     /// Drawings and lists use the arrow keys themselves.
@@ -286,19 +296,19 @@ final class Keys {
     /// Keyboard layouts differ, so the typed character counts, not the key. A focused drawing
     /// handles its own zoom.
     private void typed(KeyEvent event) {
-        if (isTyping(scene.getFocusOwner()) || actions.isLessonShown()) {
+        if (isTyping(scene.getFocusOwner()) || lesson.isLessonShown()) {
             return;
         }
         boolean zooms = isIn(scene.getFocusOwner(), DrawingView.class);
         boolean done =
                 switch (event.getCharacter()) {
-                    case "+", "=" -> !zooms && done(() -> actions.zoom(1));
-                    case "-" -> !zooms && done(() -> actions.zoom(-1));
-                    case "0" -> done(() -> actions.zoom(0));
-                    case "?" -> done(actions::toggleSheet);
-                    case "." -> done(actions::stepTime);
-                    case "[" -> done(() -> actions.openTab(-1));
-                    case "]" -> done(() -> actions.openTab(1));
+                    case "+", "=" -> !zooms && done(() -> window.zoom(1));
+                    case "-" -> !zooms && done(() -> window.zoom(-1));
+                    case "0" -> done(() -> window.zoom(0));
+                    case "?" -> done(window::toggleSheet);
+                    case "." -> done(run::stepTime);
+                    case "[" -> done(() -> window.openTab(-1));
+                    case "]" -> done(() -> window.openTab(1));
                     default -> false;
                 };
         if (done) {

@@ -1,65 +1,85 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
+import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 
+import java.util.function.Supplier;
+
 /// Runs what the speaker of a lecture requests.
-record LectureRoom(VitrineWindow window, Overlays overlays) implements Lecture.Room {
+///
+/// @param glossary gives the glossary of the layout that is shown
+/// @param onBegin shows the lesson view
+record LectureRoom(
+        LessonModel model,
+        Lessons lessons,
+        LessonLayout layout,
+        Overlays overlays,
+        Appearance appearance,
+        Notifications notifications,
+        Supplier<GlossaryPanel> glossary,
+        Runnable onBegin)
+        implements Lecture.Room {
     @Override
     public void goOn() {
-        boolean isChallenge = window.lesson().challenge().challenge() != null;
-        if (window.lesson().phaseProperty().get() == Phase.FINISHED && !isChallenge) {
-            window.lessons().startNext();
+        boolean isChallenge = model.challenge().challenge() != null;
+        if (model.phaseProperty().get() == Phase.FINISHED && !isChallenge) {
+            lessons.startNext();
         } else {
-            window.layout().view().press();
+            layout.view().press();
         }
     }
 
     @Override
     public void goBack() {
-        window.lessons().goBack();
+        lessons.goBack();
     }
 
     @Override
     public void vote(int digit) {
-        window.layout().view().vote(digit);
+        layout.view().vote(digit);
     }
 
     @Override
     public void takeBackVote() {
-        window.layout().view().takeBackVote();
+        layout.view().takeBackVote();
     }
 
     @Override
     public BooleanProperty frozenProperty() {
-        return window.layout().frozenProperty();
+        return layout.frozenProperty();
     }
 
     @Override
     public void begin(String keys) {
-        window.showLessonView();
-        window.layout().view().setHelp(keys);
+        onBegin.run();
+        layout.view().setHelp(keys);
         arrange(true);
     }
 
     @Override
     public void end() {
-        window.layout().view().setHelp("");
+        layout.view().setHelp("");
         arrange(false);
     }
 
     private void arrange(boolean isLecture) {
         overlays.setLecture(isLecture);
-        window.appearance().setLecture(isLecture);
-        window.layout().view().focusText();
+        appearance.setLecture(isLecture);
+        layout.view().focusText();
     }
 
     @Override
     public Node lesson() {
-        return window.layout().view();
+        return layout.view();
     }
 
     @Override
@@ -69,11 +89,11 @@ record LectureRoom(VitrineWindow window, Overlays overlays) implements Lecture.R
 
     @Override
     public boolean closeSheet() {
-        return overlays.hide() || window.glossary().hide();
+        return overlays.hide() || glossary.get().hide();
     }
 
     @Override
     public void tell(String sentence) {
-        window.notifications().info(sentence);
+        notifications.info(sentence);
     }
 }

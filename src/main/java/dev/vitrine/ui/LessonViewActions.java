@@ -2,110 +2,128 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.ui.course.Challenges;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.Catalogue.Entry;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /// Runs what the lesson view requests.
-record LessonViewActions(VitrineWindow window) implements LessonView.Actions {
+///
+/// @param layout gives the layout of the lesson view, which is created after these actions
+/// @param onExplore shows all panels
+/// @param onWhy opens the causes of the change with this number
+record LessonViewActions(
+        Lessons lessons,
+        Challenges challenges,
+        Supplier<LessonLayout> layout,
+        Runnable onExplore,
+        Runnable onPresent,
+        LongConsumer onWhy,
+        Consumer<String> onOpenTab,
+        Consumer<String> onSaveAnswers)
+        implements LessonView.Actions {
     @Override
     public void press() {
-        window.lessons().continueLesson();
+        lessons.continueLesson();
     }
 
     @Override
     public void goTo(int chapter, int step) {
-        window.lessons().goTo(chapter, step);
+        lessons.goTo(chapter, step);
     }
 
     @Override
     public void goBack() {
-        window.lessons().goBack();
+        lessons.goBack();
     }
 
     @Override
     public void startNext() {
-        window.lessons().startNext();
+        lessons.startNext();
     }
 
     @Override
     public Optional<Entry> find(String id) {
-        return Optional.ofNullable(window.lessons().catalogueProperty().get())
-                .flatMap(all -> all.find(id));
+        return Optional.ofNullable(lessons.catalogueProperty().get()).flatMap(all -> all.find(id));
     }
 
     @Override
     public void start(Path lesson) {
-        window.lessons().start(lesson, 1);
+        lessons.start(lesson, 1);
     }
 
     @Override
     public void saveAnswers(String name) {
-        window.saveAnswers(name);
+        onSaveAnswers.accept(name);
     }
 
     @Override
     public List<AnswerSheet.Entry> firstAnswers() {
-        return window.lessons().firstAnswers();
+        return lessons.firstAnswers();
     }
 
     @Override
     public void forgetAnswers(boolean keepsRun) {
-        window.lessons().forgetAnswers(keepsRun);
+        lessons.forgetAnswers(keepsRun);
     }
 
     @Override
     public void showLessons() {
-        window.layout().toggleLessons();
+        layout.get().toggleLessons();
     }
 
     @Override
     public void explainCause() {
-        window.explore();
-        window.layout().cause().ifPresent(window::askWhy);
+        onExplore.run();
+        layout.get().cause().ifPresent(onWhy::accept);
     }
 
     @Override
     public void explore() {
-        window.explore();
+        onExplore.run();
     }
 
     @Override
     public void present() {
-        window.lecture().start();
+        onPresent.run();
     }
 
     @Override
     public void setHalfSpeed(boolean chosen) {
-        window.layout().setHalfSpeed(chosen);
+        layout.get().setHalfSpeed(chosen);
     }
 
     @Override
     public void change(ChangeableSetting setting, String value) {
-        window.challenges().change(setting, value);
+        challenges.change(setting, value);
     }
 
     @Override
     public void runTest() {
-        window.challenges().runTest();
+        challenges.runTest();
     }
 
     @Override
     public void tryAgain() {
-        window.challenges().tryAgain();
+        challenges.tryAgain();
     }
 
     @Override
     public void showRecords() {
-        window.explore();
-        window.panels().openTab("ledger");
+        onExplore.run();
+        onOpenTab.accept("ledger");
     }
 
     @Override
     public void saveRun() {
-        window.challenges().saveRun();
+        challenges.saveRun();
     }
 }

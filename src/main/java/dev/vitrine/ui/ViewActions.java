@@ -1,25 +1,36 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.lecture.Lecture;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Runs what the view menu requests.
-record ViewActions(VitrineWindow window, Overlays overlays, Lessons lessons)
+///
+/// @param glossary gives the glossary of the layout that is shown
+record ViewActions(
+        Overlays overlays,
+        Lessons lessons,
+        Lecture lecture,
+        Supplier<GlossaryPanel> glossary,
+        Runnable onExportPicture,
+        Runnable onToggleProjector)
         implements ViewMenu.Actions {
     @Override
     public void exportPicture() {
-        window.exportPicture();
+        onExportPicture.run();
     }
 
     @Override
     public void toggleProjector() {
-        window.toggleProjector();
+        onToggleProjector.run();
     }
 
     @Override
     public void startLecture() {
-        window.lecture().start();
+        lecture.start();
     }
 
     @Override
@@ -39,7 +50,7 @@ record ViewActions(VitrineWindow window, Overlays overlays, Lessons lessons)
 
     @Override
     public void toggleGlossary() {
-        window.glossary().toggle();
+        glossary.get().toggle();
     }
 
     @Override
@@ -50,5 +61,10 @@ record ViewActions(VitrineWindow window, Overlays overlays, Lessons lessons)
     @Override
     public void showAbout() {
         overlays.showAbout();
+    }
+
+    /// @return whether a sheet, a form or the glossary was open and is now closed
+    boolean closeSheet() {
+        return overlays.hide() || glossary.get().hide();
     }
 }

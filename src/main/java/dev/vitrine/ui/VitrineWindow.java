@@ -226,7 +226,7 @@ public final class VitrineWindow implements AutoCloseable {
                         lesson,
                         new StageRecords(current.new LogAccess(), System::nanoTime),
                         regions.frame(),
-                        new LessonViewActions(this),
+                        lessonViewActions(),
                         current,
                         brokers::act,
                         lessonPictures(),
@@ -251,9 +251,33 @@ public final class VitrineWindow implements AutoCloseable {
         scene = new Scene(root, preferences.width(), preferences.height());
         appearance = new Appearance(scene, root, preferences);
         parts = new FocusOrder(scene, this::parts);
-        lecture = new Lecture(lesson, scene, new LectureRoom(this, overlays));
+        lecture = new Lecture(lesson, scene, lectureRoom());
         arrange();
         connect();
+    }
+
+    private LessonViewActions lessonViewActions() {
+        return new LessonViewActions(
+                lessons,
+                challenges,
+                this::layout,
+                this::explore,
+                () -> lecture.start(),
+                this::askWhy,
+                this::openTab,
+                this::saveAnswers);
+    }
+
+    private LectureRoom lectureRoom() {
+        return new LectureRoom(
+                lesson,
+                lessons,
+                lessonLayout,
+                overlays,
+                appearance,
+                notifications,
+                this::glossary,
+                this::showLessonView);
     }
 
     private void redrawZoomed() {
@@ -271,7 +295,7 @@ public final class VitrineWindow implements AutoCloseable {
     }
 
     /// Writes the file that a teacher reads with the command `answers`.
-    void saveAnswers(String name) {
+    private void saveAnswers(String name) {
         exports.save(
                 say("Answers"),
                 AnswerSheet.fileName(name),
@@ -382,10 +406,39 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onCopy(
                 this::copy,
                 () -> Forms.topics(model.snapshot()).stream().findFirst().orElse(FIRST_TOPIC));
-        ViewMenu menu = new ViewMenu(appearance, new ViewActions(this, overlays, lessons));
+        ViewActions view =
+                new ViewActions(
+                        overlays,
+                        lessons,
+                        lecture,
+                        this::glossary,
+                        this::exportPicture,
+                        this::toggleProjector);
+        ViewMenu menu = new ViewMenu(appearance, view);
         menu.fill(bar.viewMenu());
         menu.fill(lessonLayout.view().look());
-        new Keys(scene, new KeyActions(this, brokers, faults, current, time, zoom, parts, overlays))
+        new Keys(
+                        scene,
+                        new KeyActions(
+                                model,
+                                current,
+                                brokers,
+                                faults,
+                                time,
+                                travel,
+                                incidents,
+                                notifications),
+                        new WindowKeyActions(
+                                view,
+                                appearance,
+                                zoom,
+                                panels,
+                                parts,
+                                overlays,
+                                this::askWhy,
+                                this::copyAddress,
+                                this::toggleMetrics),
+                        new LessonKeyActions(lesson, lessons, lessonLayout, panels, lecture))
                 .install();
         appearance.onChange(this::applyStyle);
         lessons.onLanguage(this::renewTexts);
@@ -421,12 +474,12 @@ public final class VitrineWindow implements AutoCloseable {
         panels.openTab(id);
     }
 
-    void askWhy() {
+    private void askWhy() {
         why.askOfSelection();
         panels.openTab(why.id());
     }
 
-    void askWhy(long change) {
+    private void askWhy(long change) {
         why.ask(change);
         panels.openTab(why.id());
     }
@@ -471,10 +524,6 @@ public final class VitrineWindow implements AutoCloseable {
         return lessons;
     }
 
-    Challenges challenges() {
-        return challenges;
-    }
-
     public void showLessonView() {
         challenges.refresh();
         bar.backToLesson("");
@@ -484,7 +533,7 @@ public final class VitrineWindow implements AutoCloseable {
     }
 
     /// Shows the cluster of the lesson with all panels.
-    void explore() {
+    private void explore() {
         lecture.end();
         bar.backToLesson("‹ " + lesson.say(PanelText.BACK_TO_LESSON));
         lessonLayout.shownProperty().set(false);
@@ -531,10 +580,6 @@ public final class VitrineWindow implements AutoCloseable {
     /// The current state, whatever is shown.
     private Snapshot now() {
         return pulse.now();
-    }
-
-    RunIncidents incidents() {
-        return incidents;
     }
 
     private void showAnotherRun() {
@@ -634,16 +679,16 @@ public final class VitrineWindow implements AutoCloseable {
 
     // ---- what a person asks for ----------------------------------------------------------------
 
-    void exportPicture() {
+    private void exportPicture() {
         PictureExport.ask(scene, appearance, files, notifications);
     }
 
-    void copyAddress() {
+    private void copyAddress() {
         copy(bar.bootstrap());
     }
 
     /// Hides or shows the row of metrics.
-    void toggleMetrics() {
+    private void toggleMetrics() {
         metrics.setVisible(!metrics.isVisible());
         preferences.open("metrics", metrics.isVisible());
     }

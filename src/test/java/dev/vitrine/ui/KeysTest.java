@@ -81,21 +81,29 @@ class KeysTest {
 
     private static Set<String> keysThatDoSomething() {
         List<String> done = new ArrayList<>();
-        Keys.Actions actions =
-                (Keys.Actions)
-                        Proxy.newProxyInstance(
-                                Keys.Actions.class.getClassLoader(),
-                                new Class<?>[] {Keys.Actions.class},
-                                (proxy, method, arguments) -> {
-                                    if (method.getName().startsWith("is")) {
-                                        return false;
-                                    }
-                                    done.add(method.getName());
-                                    return method.getReturnType() == boolean.class ? false : null;
-                                });
+        Object actions =
+                Proxy.newProxyInstance(
+                        Keys.class.getClassLoader(),
+                        new Class<?>[] {
+                            Keys.RunActions.class,
+                            Keys.WindowActions.class,
+                            Keys.LessonActions.class
+                        },
+                        (proxy, method, arguments) -> {
+                            if (method.getName().startsWith("is")) {
+                                return false;
+                            }
+                            done.add(method.getName());
+                            return method.getReturnType() == boolean.class ? false : null;
+                        });
         StackPane root = new StackPane();
         Scene scene = new Scene(root);
-        new Keys(scene, actions).install();
+        new Keys(
+                        scene,
+                        (Keys.RunActions) actions,
+                        (Keys.WindowActions) actions,
+                        (Keys.LessonActions) actions)
+                .install();
         Set<String> names = new TreeSet<>();
         for (KeyCode code : KeyCode.values()) {
             for (String with : List.of("", SHORTCUT, "Shift ")) {

@@ -1,0 +1,62 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.lecture.Lecture;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.ui.model.LessonModel.Question;
+
+/// Runs what keys request of a lesson, in both layouts. All methods are for the JavaFX thread.
+record LessonKeyActions(
+        LessonModel model, Lessons lessons, LessonLayout layout, Panels panels, Lecture presenter)
+        implements Keys.LessonActions {
+    @Override
+    public void lecture() {
+        presenter.start();
+    }
+
+    @Override
+    public boolean isLecture() {
+        return presenter.isOn();
+    }
+
+    @Override
+    public boolean isLessonShown() {
+        return layout.isShown();
+    }
+
+    @Override
+    public boolean goOnInLesson() {
+        if (layout.isShown()) {
+            layout.view().press();
+            return true;
+        }
+        boolean waits = model.promptProperty().get() != Prompt.NONE;
+        if (waits) {
+            lessons.continueLesson();
+        }
+        return waits;
+    }
+
+    @Override
+    public boolean answer(int place) {
+        Question asked = model.questionProperty().get();
+        if (asked == null || !asked.waits()) {
+            return false;
+        }
+        if (layout.isShown()) {
+            layout.view().select(place);
+        } else if (asked.choices().isEmpty()) {
+            panels.typeAnswer(place);
+        } else if (place >= 1 && place <= asked.choices().size()) {
+            lessons.answer(asked.choices().get(place - 1).value());
+        }
+        return true;
+    }
+
+    @Override
+    public void goBackInLesson() {
+        lessons.goBack();
+    }
+}
