@@ -20,11 +20,12 @@ import java.util.TreeMap;
 
 /// A running cluster with its clients, and the executor of all actions on them. Lessons, free play
 /// and `serve` each have one. Any thread may call.
-public final class LiveRun implements AutoCloseable {
+public final class LiveRun implements Run, AutoCloseable {
     private final Cluster cluster;
     private final Workload workload;
     private final ActionExecutor executor;
     private final TimingPreset timings;
+    private final RunData present = new LiveData(this);
 
     /// Whether the data of the cluster is kept after its end.
     private final boolean isStored;
@@ -54,6 +55,11 @@ public final class LiveRun implements AutoCloseable {
     /// @throws ClusterException with one sentence if the cluster cannot start
     public static LiveRun start(ClusterConfig config, TimingPreset timings, EventHub hub) {
         return new LiveRun(Cluster.start(config, hub), timings, config.dataDir().isPresent());
+    }
+
+    @Override
+    public RunData latest() {
+        return present;
     }
 
     public Cluster cluster() {

@@ -1,14 +1,147 @@
 package dev.vitrine.run;
 
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.Payload;
+import dev.vitrine.live.RequestResponse;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.recording.Recording;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.LedgerPage;
+import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.RecordId;
 
-/// A moment of a recording: its snapshot and its ledger.
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongToIntFunction;
+import java.util.function.Predicate;
+
+/// A moment of a recorded run. For a log, the snapshot has the offsets and epochs, and the
+/// recording has the records.
 ///
 /// @param ms the requested time
-public record RecordedMoment(Recording run, long ms, Snapshot snapshot, LedgerPage ledger) {
-    public static RecordedMoment of(Recording run, long ms) {
-        return new RecordedMoment(run, ms, run.at(run.momentAt(ms)), run.ledgerAt(ms));
+public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, LedgerPage ledger)
+        implements RunData {
+    /// The offsets in which later records with the same key are looked for.
+    private static final int COMPACTED_MAX = 10_000;
+
+    @Override
+    public Ledger.Book book() {
+        return ledger.book();
+    }
+
+    @Override
+    public @Nullable RecordFate fate(RecordId id) {
+        return ledger.fates().get(id);
+    }
+
+    @Override
+    public List<RecordFate> fates(Predicate<RecordFate> condition) {
+        return ledger.fates().values().stream().filter(condition).toList();
+    }
+
+    @Override
+    public @Nullable GroupPosition position(String group, TopicPartition partition) {
+        return ledger.position(group, partition);
+    }
+
+    @Override
+    public RequestResponse frames(int node, long connection, int correlationId) {
+        return run.recording().exchange(node, connection, correlationId, ms);
+    }
+
+    @Override
+    public List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
+        return List.of();
+    }
+
+    @Override
+    public List<Fault> faults() {
+        return List.of();
+    }
+
+    @Override
+    public LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax) {
+        TopicView topic =
+                snapshot.topics().stream()
+                        .filter(each -> each.name().equals(id.topic()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalStateException(
+                                        "There was no topic " + id.topic() + "."));
+        PartitionView partition = snapshot.partition(id.topic(), id.partition());
+        ReplicaView log = partition == null ? null : partition.log(node);
+        if (log == null) {
+            throw new IllegalStateException("Broker " + node + " had no copy of " + id + ".");
+        }
+        long from = Math.max(fromOffset, log.logStartOffset());
+        long to = Math.max(from, Math.min(log.logEndOffset(), from + recordsMax));
+        List<RecordRow> cutOff = new ArrayList<>();
+        for (Ghost ghost : log.ghosts()) {
+            long first = Math.max(ghost.range().from(), fromOffset);
+            long end = Math.min(ghost.range().to(), fromOffset + recordsMax);
+            cutOff.addAll(rows(topic.topicId(), id.partition(), first, end, ghost::epochAt));
+        }
+        List<RecordRow> rows = rows(topic.topicId(), id.partition(), from, to, log::epochAt);
+        if (from < log.compactedTo()) {
+            compact(rows, topic.topicId(), log, from);
+        }
+        return new LogRange(from, to, rows, cutOff);
+    }
+
+    /// Removes the records that compaction has removed. A recording does not store which ones, but
+    /// of each key only the last one is left, or nothing if that was a tombstone.
+    private void compact(List<RecordRow> rows, String topicId, ReplicaView log, long from) {
+        long to = Math.min(log.compactedTo(), from + COMPACTED_MAX);
+        Map<Long, LoggedRecord> known =
+                run.recording().records(topicId, log.id().partition(), from, to, log::epochAt);
+        boolean isLast = to == log.compactedTo();
+        Set<Payload> later = new HashSet<>();
+        Set<Long> left = new HashSet<>();
+        Set<Long> removed = new HashSet<>();
+        for (long offset = to - 1; offset >= from; offset--) {
+            LoggedRecord record = known.get(offset);
+            Payload key = record == null ? null : record.key();
+            isLast &= key != null;
+            if (key != null && !later.add(key)) {
+                removed.add(offset);
+            } else if (isLast && record != null && record.value() != null) {
+                left.add(offset);
+            }
+        }
+        rows.removeIf(row -> removed.contains(row.offset()));
+        rows.replaceAll(row ->
+                row.offset() >= log.compactedTo() || left.contains(row.offset())
+                        ? row
+                        : RecordRow.unknown(row.offset(), row.leaderEpoch()));
+    }
+
+    private List<RecordRow> rows(
+            String topicId, int partition, long from, long to, LongToIntFunction epochAt) {
+        List<RecordRow> rows = new ArrayList<>();
+        if (from >= to) {
+            return rows;
+        }
+        Map<Long, LoggedRecord> known =
+                run.recording().records(topicId, partition, from, to, epochAt);
+        for (long offset = from; offset < to; offset++) {
+            LoggedRecord record = known.get(offset);
+            rows.add(
+                    record == null
+                            ? RecordRow.unknown(offset, epochAt.applyAsInt(offset))
+                            : LogReadText.row(record, ledger::idOf));
+        }
+        return rows;
     }
 }

@@ -1,3 +1,7 @@
-/// A run without a window. [LiveRun] is a running cluster with its clients, and `action` runs
-/// actions on it.
+/// A run without a window.
+///
+/// 1. [Run] is a [LiveRun], a running cluster with its clients, or a [RecordedRun].
+/// 2. [RunData] reads what a snapshot does not contain: [LiveData] from the nodes and clients, and
+///    a [RecordedMoment] from the recording.
+/// 3. `action` runs actions on a live run.
 package dev.vitrine.run;

@@ -224,7 +224,7 @@ public final class VitrineWindow implements AutoCloseable {
         lessonLayout =
                 new LessonLayout(
                         lesson,
-                        new StageRecords(current.new LogAccess(), System::nanoTime),
+                        new StageRecords(current.logs(), System::nanoTime),
                         regions.frame(),
                         lessonViewActions(),
                         current,
@@ -326,10 +326,10 @@ public final class VitrineWindow implements AutoCloseable {
     private List<View> lessonPictures() {
         return List.of(
                 new TimelineView(exports::save, travel::goTo, this::runStartMs),
-                new LogsView(current.new LogAccess(), ZoneId.systemDefault()),
+                new LogsView(current.logs(), ZoneId.systemDefault()),
                 new GroupsView(this::runStartMs),
                 new TransactionsView(this::runStartMs),
-                new LedgerView(current.new LedgerAccess(), this::mark),
+                new LedgerView(current.ledger(), this::mark),
                 new QuorumView(),
                 new WireView(current::bytes),
                 new ChartsView(this::askWhy));
@@ -379,7 +379,7 @@ public final class VitrineWindow implements AutoCloseable {
         regions.root().getChildren().addAll(overlays.nodes());
         regions.root().getChildren().add(lecture.cover());
         stage.setId("stage");
-        layout.setContents(new StageRecords(current.new LogAccess(), System::nanoTime));
+        layout.setContents(new StageRecords(current.logs(), System::nanoTime));
         layout.choose(preferences.level());
     }
 

@@ -63,7 +63,12 @@ final class TextsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"ui", "run/LogReadText.java", "run/RecordRow.java", "run/RecordedLogs.java"})
+            strings = {
+                "ui",
+                "run/LogReadText.java",
+                "run/RecordRow.java",
+                "run/RecordedMoment.java"
+            })
     void everyTextOfTheWindowCanBeTranslated(String sources) throws IOException {
         assertThat(
                         SourceTexts.in(CODE.resolve(sources)).bare().stream()

@@ -3,7 +3,7 @@ package dev.vitrine.ui;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.recording.Recording;
-import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.run.RecordedRun;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.gallery.DenseTraffic;
@@ -143,7 +143,7 @@ final class FrameBench {
     /// a frame takes to draw comes on top.
     private void seek(Recording run) {
         long first = threads.getCurrentThreadCpuTime();
-        RecordedMoment.of(run, (run.firstMs() + run.lastMs()) / 2);
+        new RecordedRun(run).at((run.firstMs() + run.lastMs()) / 2);
         first = threads.getCurrentThreadCpuTime() - first;
         Random random = new Random(1);
         List<Long> took = new ArrayList<>();
@@ -152,7 +152,7 @@ final class FrameBench {
             long ms = random.nextLong(run.firstMs(), run.lastMs());
             long began = System.nanoTime();
             long cpu = threads.getCurrentThreadCpuTime();
-            RecordedMoment.of(run, ms);
+            new RecordedRun(run).at(ms);
             if (i >= SEEKS) {
                 took.add(System.nanoTime() - began);
                 works.add(threads.getCurrentThreadCpuTime() - cpu);

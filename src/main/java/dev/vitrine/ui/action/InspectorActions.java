@@ -52,7 +52,7 @@ public record InspectorActions(
 
     @Override
     public LogPort logs() {
-        return current.new LogAccess();
+        return current.logs();
     }
 
     @Override
@@ -128,8 +128,7 @@ public record InspectorActions(
         long high = view.highWatermark();
         CompletableFuture<List<RecordRow>> newest = new CompletableFuture<>();
         Futures.whenDone(
-                current.new LogAccess()
-                        .read(id, view.leader(), Math.max(0, high - NEWEST_MAX), NEWEST_MAX),
+                current.logs().read(id, view.leader(), Math.max(0, high - NEWEST_MAX), NEWEST_MAX),
                 (stretch, failure) -> {
                     if (failure != null) {
                         // Not thenApply: a dependent future would wrap the exception and hide its

@@ -13,6 +13,7 @@ import dev.vitrine.player.replay.SessionReplay;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
@@ -150,7 +151,7 @@ public final class Sessions {
         lessonModel.leave();
         pulse.detach();
         model.begin(Map.of());
-        travel.show(run);
+        travel.show(new RecordedRun(run));
         bar.breadcrumb(() ->
                 run.title().isEmpty() ? say("Recorded run") : say("Recorded run: %s", run.title()));
         commands.run(() -> sessionSwitch.end(none));
@@ -480,7 +481,7 @@ public final class Sessions {
     }
 
     private void started(Session started) {
-        started.record(travel.branches().running().recording());
+        travel.show(started.run());
         current.replace(started);
         model.begin(started.run().timings().settings(TimingPreset.Where.BROKER));
         pulse.follow(started.cluster().clock());

@@ -8,8 +8,8 @@ import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.run.RecordedLogs;
 import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.run.RecordedRun;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.glossary.RecordedStages;
 import dev.vitrine.ui.model.Futures;
@@ -69,7 +69,7 @@ public final class StageRecordings implements RecordedStages {
     /// A recorded cluster at the end of a file.
     public static RecordedStage read(Path file) {
         try (Recording run = RecordingFile.open(file)) {
-            RecordedMoment end = RecordedMoment.of(run, run.lastMs());
+            RecordedMoment end = new RecordedRun(run).latest();
             return new RecordedStage(end.snapshot(), Contents.of(end));
         }
     }
@@ -80,13 +80,13 @@ public final class StageRecordings implements RecordedStages {
     private record Contents(Map<Replica, LogRange> logs, LedgerPage ledger)
             implements RecordContents.Fixed {
         static Contents of(RecordedMoment end) {
-            RecordedLogs all = new RecordedLogs(end);
+
             Map<Replica, LogRange> logs = new HashMap<>();
             Snapshot snapshot = end.snapshot();
             for (PartitionView partition : snapshot.partitions()) {
                 TopicPartition id = partition.id();
                 for (ReplicaView log : partition.logs()) {
-                    LogRange range = all.read(id, log.node(), log.logStartOffset(), RECORDS_MAX);
+                    LogRange range = end.records(id, log.node(), log.logStartOffset(), RECORDS_MAX);
                     logs.put(new Replica(id, log.node()), range);
                 }
             }

@@ -3,23 +3,16 @@ package dev.vitrine.ui.run;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.text.Texts.sentence;
 
-import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.run.LogRange;
-import dev.vitrine.run.RecordedLogs;
-import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.run.RunData;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.logs.LogPort;
-import dev.vitrine.workload.GroupPosition;
-import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.ReceivedRecord;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.workload.RecordId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// The window's access to the current session. Slow work runs in the background. All methods are
 /// for the JavaFX thread.
 public final class CurrentSession {
-    /// How long a copy of the ledger's totals is reused.
-    private static final long BOOK_NANOS = 100_000_000;
-
     private final Commands commands;
     private final Notifications notifications;
     private final TimeTravel travel;
@@ -167,117 +156,30 @@ public final class CurrentSession {
         }
     }
 
-    /// The bytes of a request and its response, as far as they are stored.
+    /// As [RunData#frames], for the shown moment.
     public RequestResponse bytes(int node, long connection, int correlationId) {
-        RecordedMoment then = travel.shown();
-        if (then != null) {
-            return then.run().exchange(node, connection, correlationId, then.ms());
-        }
-        Session now = session;
-        return now == null
-                ? RequestResponse.FORGOTTEN
-                : now.cluster().frames(node, connection, correlationId);
+        return travel.data()
+                .map(data -> data.frames(node, connection, correlationId))
+                .orElse(RequestResponse.FORGOTTEN);
     }
 
-    /// The newest of the first `received` records of a consumer; none while the past is shown.
-    public List<ReceivedRecord> received(String consumer, long received, int recordsMax) {
-        Session now = session;
-        return now == null || travel.isPast()
-                ? List.of()
-                : now.history().newest(consumer, received, recordsMax);
+    /// As [RunData#received], for the shown moment.
+    public List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
+        return travel.data()
+                .map(data -> data.received(consumer, count, recordsMax))
+                .orElse(List.of());
     }
 
-    /// The lasting faults that are active; none while the past is shown.
+    /// As [RunData#faults], for the shown moment.
     public List<Fault> faults() {
-        Session now = session;
-        return now == null || travel.isPast() ? List.of() : now.cluster().faults();
+        return travel.data().map(RunData::faults).orElse(List.of());
     }
 
-    /// Reads logs for the views, now or at the shown moment of the past.
-    public final class LogAccess implements LogPort {
-        @Override
-        public boolean isPast() {
-            return travel.shown() != null;
-        }
-
-        @Override
-        public Object run() {
-            RecordedMoment then = travel.shown();
-            Session now = session;
-            return then != null ? then.run() : now != null ? now : this;
-        }
-
-        @Override
-        public CompletableFuture<LogRange> read(
-                TopicPartition id, int node, long fromOffset, int recordsMax) {
-            RecordedMoment then = travel.shown();
-            if (then != null) {
-                RecordedLogs logs = new RecordedLogs(then);
-                return commands.ask(() -> logs.read(id, node, fromOffset, recordsMax));
-            }
-            Session now = session;
-            return now == null
-                    ? CompletableFuture.failedFuture(
-                            new IllegalStateException("The cluster is still starting."))
-                    : commands.ask(() -> now.records(id, node, fromOffset, recordsMax));
-        }
-
-        @Override
-        public @Nullable RecordFate fate(RecordId id) {
-            RecordedMoment then = travel.shown();
-            if (then != null) {
-                return then.ledger().fates().get(id);
-            }
-            Session now = session;
-            return now == null ? null : now.ledger().fate(id);
-        }
-
-        @Override
-        public @Nullable GroupPosition position(String group, TopicPartition partition) {
-            RecordedMoment then = travel.shown();
-            if (then != null) {
-                return then.ledger().position(group, partition);
-            }
-            Session now = session;
-            return now == null ? null : now.ledger().position(group, partition);
-        }
+    public LogPort logs() {
+        return new ShownLogs(travel::data, commands::ask);
     }
 
-    /// Reads the ledger for the views. The totals are cached, because they are read in each frame.
-    public final class LedgerAccess implements LedgerPort {
-        private Ledger.Book book = Ledger.Book.EMPTY;
-        private long askedAtNanos = System.nanoTime() - BOOK_NANOS;
-
-        @Override
-        public Ledger.Book book() {
-            RecordedMoment then = travel.shown();
-            if (then != null) {
-                return then.ledger().book();
-            }
-            Session now = session;
-            if (now == null) {
-                book = Ledger.Book.EMPTY;
-            } else if (System.nanoTime() - askedAtNanos >= BOOK_NANOS) {
-                askedAtNanos = System.nanoTime();
-                Ledger.Book next = now.ledger().book();
-                book = next.equals(book) ? book : next;
-            }
-            return book;
-        }
-
-        @Override
-        public List<RecordFate> fates(Predicate<RecordFate> condition) {
-            RecordedMoment then = travel.shown();
-            if (then != null) {
-                return then.ledger().fates().values().stream().filter(condition).toList();
-            }
-            Session now = session;
-            return now == null ? List.of() : now.ledger().fates(condition);
-        }
-
-        @Override
-        public void audit() {
-            command(Session::audit);
-        }
+    public LedgerPort ledger() {
+        return new ShownLedger(travel, () -> command(Session::audit));
     }
 }

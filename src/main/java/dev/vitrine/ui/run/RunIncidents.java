@@ -51,7 +51,7 @@ public final class RunIncidents {
         RecordedMoment then = travel.shown();
         if (!travel.isOver() && travel.branches().shown() == travel.branches().running()) {
             remember(now.get());
-        } else if (then != null && then.run() == run) {
+        } else if (then != null && then.run().recording() == run) {
             remember(then.snapshot());
         }
     }

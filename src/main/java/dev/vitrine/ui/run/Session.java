@@ -3,7 +3,6 @@ package dev.vitrine.ui.run;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
@@ -17,14 +16,10 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.recording.Recording;
 import dev.vitrine.run.LiveRun;
-import dev.vitrine.run.LogRange;
-import dev.vitrine.run.LogReadText;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.workload.Administrator;
 import dev.vitrine.workload.Auditor;
-import dev.vitrine.workload.ConsumerHistory;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.LessonProducer;
@@ -207,13 +202,6 @@ public final class Session implements AutoCloseable {
         begun.start();
     }
 
-    /// Records the ledger's entries and the bytes of requests and records. Call it before any
-    /// client starts.
-    public void record(Recording recording) {
-        cluster.captureBytes(recording::add);
-        workload.journal(recording::add);
-    }
-
     /// Whether it still replays another run up to the fork, and accepts no commands.
     public boolean isReplaying() {
         return replaying;
@@ -331,13 +319,6 @@ public final class Session implements AutoCloseable {
         return workload.administrator().settings(owner);
     }
 
-    /// A part of a node's own log, committed or not.
-    LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax) {
-        return LogReadText.of(
-                cluster.records(node, id.topic(), id.partition(), fromOffset, recordsMax).join(),
-                workload::idOf);
-    }
-
     /// Passes the shown snapshot to the search for lost records.
     void observe(Snapshot snapshot) {
         auditor.observe(snapshot);
@@ -346,11 +327,6 @@ public final class Session implements AutoCloseable {
     /// Searches all logs again for lost and duplicate records.
     void audit() {
         auditor.auditAll();
-    }
-
-    /// The fate of every record of the clients in this process. What the consumers received.
-    ConsumerHistory history() {
-        return workload.history();
     }
 
     public Ledger ledger() {

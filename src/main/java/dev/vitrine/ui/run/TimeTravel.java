@@ -2,11 +2,17 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.run.RecordedRun;
+import dev.vitrine.run.Run;
+import dev.vitrine.run.RunData;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.model.Futures;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
 
 /// Decides which moment of the run the window shows: the current state or the past. Recording
 /// continues while the past is shown. All methods are for the JavaFX thread.
@@ -26,8 +32,8 @@ public final class TimeTravel implements AutoCloseable {
 
     private boolean past;
 
-    /// Whether the run comes from a file, so that there is no current state.
-    private boolean over;
+    /// The current run; null while its cluster starts.
+    private @Nullable Run run;
 
     private boolean working;
     private boolean news;
@@ -36,7 +42,7 @@ public final class TimeTravel implements AutoCloseable {
     public TimeTravel(Commands commands, Runnable onAnotherRun) {
         this.commands = commands;
         this.onAnotherRun = onAnotherRun;
-        this.branches = new Branches(run -> commands.run(run::close));
+        this.branches = new Branches(ended -> commands.run(ended::close));
         this.recording = branches.shown().recording();
     }
 
@@ -45,16 +51,35 @@ public final class TimeTravel implements AutoCloseable {
     /// @param origin the fork that starts this run; null for none
     void begin(Branch.@Nullable Origin origin) {
         branches.begin(new Recording(), origin);
-        over = false;
+        run = null;
         goLive();
     }
 
-    /// Shows a run from a file, at its end.
-    public void show(Recording run) {
-        branches.begin(run, null);
-        recording = run;
-        over = true;
-        goTo(run.lastMs());
+    /// Shows a recorded run at its end, or the live run that [#begin] has announced. That must
+    /// happen before any of its clients starts, so that the recording has the whole ledger.
+    public void show(Run next) {
+        run = next;
+        switch (next) {
+            case LiveRun live -> {
+                Recording to = branches.running().recording();
+                live.cluster().captureBytes(to::add);
+                live.workload().journal(to::add);
+            }
+            case RecordedRun(Recording recorded) -> {
+                branches.begin(recorded, null);
+                recording = recorded;
+                goTo(recorded.lastMs());
+            }
+        }
+    }
+
+    /// The logs, the ledger and the frames of the shown moment, live or past. Empty while a cluster
+    /// starts or the first moment of a file is computed.
+    public Optional<RunData> data() {
+        if (shown != null) {
+            return Optional.of(shown);
+        }
+        return run instanceof LiveRun live ? Optional.of(live.latest()) : Optional.empty();
     }
 
     /// Shows another run at its end, or the current state of the current run.
@@ -80,7 +105,7 @@ public final class TimeTravel implements AutoCloseable {
 
     /// Whether the run comes from a file, so that there is no current state.
     public boolean isOver() {
-        return over;
+        return run instanceof RecordedRun;
     }
 
     public void add(Event event) {
@@ -120,7 +145,7 @@ public final class TimeTravel implements AutoCloseable {
             turnTo(branches.running());
         }
         recording = branches.running().recording();
-        past = over;
+        past = isOver();
         if (!past) {
             shown = null;
         }
@@ -132,7 +157,7 @@ public final class TimeTravel implements AutoCloseable {
         long ms = wantedMs;
         Recording of = recording;
         Futures.whenDone(
-                commands.ask(() -> RecordedMoment.of(of, ms)),
+                commands.ask(() -> new RecordedRun(of).at(ms)),
                 (found, failure) -> {
                     working = false;
                     if (past && of != recording) {

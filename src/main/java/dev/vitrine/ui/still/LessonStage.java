@@ -12,7 +12,6 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.run.PlayedLogs;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.stage.ZoomLevel;
@@ -47,7 +46,7 @@ public final class LessonStage {
         if (known != null && terms != null) {
             terms.addAll(known);
         }
-        layout.setContents(PlayedLogs.contents(player));
+        layout.setContents(StillRecords.of(player.run()));
         layout.setReceived(player.run().workload().history()::newest);
     }
 
@@ -87,7 +86,7 @@ public final class LessonStage {
                         palette);
         FontMeasure measure = new FontMeasure();
         Drawing drawn = layout.draw(input, measure);
-        for (int again = 1; again < PlayedLogs.DRAWINGS_MAX; again++) {
+        for (int again = 1; again < StillRecords.DRAWINGS_MAX; again++) {
             Drawing next = layout.draw(input, measure);
             if (next.equals(drawn)) {
                 return next;

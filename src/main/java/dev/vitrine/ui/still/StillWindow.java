@@ -14,7 +14,6 @@ import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.run.PlayedLogs;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.workload.ConsumerHistory;
@@ -44,7 +43,7 @@ final class StillWindow implements AutoCloseable {
         window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
         model().phrasesProperty().set(library.phrases());
         model().glossaryProperty().set(library.glossary());
-        contents = PlayedLogs.contents(player);
+        contents = StillRecords.of(player.run());
         history = player.run().workload().history();
         window.showLessonView();
     }
@@ -70,7 +69,7 @@ final class StillWindow implements AutoCloseable {
                                         ? history.newest(consumer, count, recordsMax)
                                         : List.of());
         Parent root = window.scene().getRoot();
-        for (int i = 0; i < PlayedLogs.DRAWINGS_MAX; i++) {
+        for (int i = 0; i < StillRecords.DRAWINGS_MAX; i++) {
             window.layout().show(snapshot, StillSnapshots.laterMs(snapshot));
             root.applyCss();
             root.layout();

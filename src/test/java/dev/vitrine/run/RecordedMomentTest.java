@@ -25,7 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-class RecordedLogsTest {
+class RecordedMomentTest {
     private static final TopicPartition ID = new TopicPartition("orders", 0);
 
     private final Recording run = new Recording();
@@ -69,7 +69,7 @@ class RecordedLogsTest {
     }
 
     private LogRange at(long ms) {
-        return new RecordedLogs(RecordedMoment.of(run, ms)).read(ID, 1, 0, 100);
+        return new RecordedRun(run).at(ms).records(ID, 1, 0, 100);
     }
 
     @Test
@@ -119,11 +119,11 @@ class RecordedLogsTest {
 
     @Test
     void aLogThatWasNotThereIsRefused() {
-        RecordedMoment then = RecordedMoment.of(run, 5);
-        RecordedLogs logs = new RecordedLogs(then);
-        assertThatThrownBy(() -> logs.read(ID, 2, 0, 10))
+        RecordedMoment then = new RecordedRun(run).at(5);
+
+        assertThatThrownBy(() -> then.records(ID, 2, 0, 10))
                 .hasMessage("Broker 2 had no copy of orders-0.");
-        assertThatThrownBy(() -> logs.read(new TopicPartition("none", 0), 1, 0, 10))
+        assertThatThrownBy(() -> then.records(new TopicPartition("none", 0), 1, 0, 10))
                 .hasMessage("There was no topic none.");
     }
 }

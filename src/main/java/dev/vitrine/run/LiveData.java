@@ -1,0 +1,62 @@
+package dev.vitrine.run;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.live.RequestResponse;
+import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The present of a live run, read from its nodes and clients.
+record LiveData(LiveRun run) implements RunData {
+    @Override
+    public LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax) {
+        return LogReadText.of(
+                run.cluster()
+                        .records(node, id.topic(), id.partition(), fromOffset, recordsMax)
+                        .join(),
+                run.workload()::idOf);
+    }
+
+    @Override
+    public Ledger.Book book() {
+        return run.workload().ledger().book();
+    }
+
+    @Override
+    public @Nullable RecordFate fate(RecordId id) {
+        return run.workload().ledger().fate(id);
+    }
+
+    @Override
+    public List<RecordFate> fates(Predicate<RecordFate> condition) {
+        return run.workload().ledger().fates(condition);
+    }
+
+    @Override
+    public @Nullable GroupPosition position(String group, TopicPartition partition) {
+        return run.workload().ledger().position(group, partition);
+    }
+
+    @Override
+    public RequestResponse frames(int node, long connection, int correlationId) {
+        return run.cluster().frames(node, connection, correlationId);
+    }
+
+    @Override
+    public List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
+        return run.workload().history().newest(consumer, count, recordsMax);
+    }
+
+    @Override
+    public List<Fault> faults() {
+        return run.cluster().faults();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.vitrine.run;
+
+import dev.vitrine.recording.Recording;
+
+/// A run from a file, or the past of a live run. Nothing can change it. Any thread may call.
+public record RecordedRun(Recording recording) implements Run {
+    /// Computes a moment of the run, which is slow.
+    ///
+    /// @param ms in the engine's time
+    public RecordedMoment at(long ms) {
+        return new RecordedMoment(
+                this, ms, recording.at(recording.momentAt(ms)), recording.ledgerAt(ms));
+    }
+
+    @Override
+    public RecordedMoment latest() {
+        return at(recording.lastMs());
+    }
+}

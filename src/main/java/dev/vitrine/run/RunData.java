@@ -1,0 +1,46 @@
+package dev.vitrine.run;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.live.RequestResponse;
+import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/// What a snapshot does not contain, at one moment of a run: the records in the logs, the ledger
+/// and the bytes of frames. Any thread may call.
+public interface RunData {
+    Run run();
+
+    /// A part of a node's own log, committed or not. It blocks, and fails if the node had no such
+    /// log or does not answer.
+    LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax);
+
+    /// The totals of the ledger.
+    Ledger.Book book();
+
+    /// Null when nothing is known.
+    @Nullable RecordFate fate(RecordId id);
+
+    /// The records that meet a condition, oldest first. Slow.
+    List<RecordFate> fates(Predicate<RecordFate> condition);
+
+    /// How far a group of this process has read a partition; null when nothing is known.
+    @Nullable GroupPosition position(String group, TopicPartition partition);
+
+    /// The bytes of a request and its response, as far as they are stored.
+    RequestResponse frames(int node, long connection, int correlationId);
+
+    /// The newest of the first `count` records that a consumer received. A recording has none.
+    List<ReceivedRecord> received(String consumer, long count, int recordsMax);
+
+    /// The lasting faults that are active. A recording has none.
+    List<Fault> faults();
+}

@@ -1,0 +1,54 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.run.RunData;
+import dev.vitrine.ui.view.ledger.LedgerPort;
+import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.RecordFate;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/// Reads the ledger of the shown moment for a view.
+final class ShownLedger implements LedgerPort {
+    /// How long a copy of the totals is reused. The view reads them in each frame.
+    private static final long BOOK_NANOS = 100_000_000;
+
+    private final TimeTravel travel;
+    private final Runnable audit;
+
+    /// Where [#book] comes from.
+    private @Nullable RunData source;
+
+    private Ledger.Book book = Ledger.Book.EMPTY;
+    private long askedAtNanos;
+
+    ShownLedger(TimeTravel travel, Runnable audit) {
+        this.travel = travel;
+        this.audit = audit;
+    }
+
+    @Override
+    public Ledger.Book book() {
+        RunData data = travel.data().orElse(null);
+        if (!Objects.equals(data, source) || System.nanoTime() - askedAtNanos >= BOOK_NANOS) {
+            source = data;
+            askedAtNanos = System.nanoTime();
+            Ledger.Book next = data == null ? Ledger.Book.EMPTY : data.book();
+            book = next.equals(book) ? book : next;
+        }
+        return book;
+    }
+
+    @Override
+    public List<RecordFate> fates(Predicate<RecordFate> condition) {
+        return travel.data().map(data -> data.fates(condition)).orElse(List.of());
+    }
+
+    @Override
+    public void audit() {
+        audit.run();
+    }
+}

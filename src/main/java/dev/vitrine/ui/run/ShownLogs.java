@@ -1,0 +1,56 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.run.LogRange;
+import dev.vitrine.run.RecordedRun;
+import dev.vitrine.run.RunData;
+import dev.vitrine.ui.view.logs.LogPort;
+import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Reads the logs of the shown moment for the views.
+///
+/// @param shown empty while there is nothing to read
+/// @param reader runs a read, which blocks
+public record ShownLogs(
+        Supplier<Optional<RunData>> shown,
+        Function<Supplier<LogRange>, CompletableFuture<LogRange>> reader)
+        implements LogPort {
+    @Override
+    public boolean isPast() {
+        return run() instanceof RecordedRun;
+    }
+
+    @Override
+    public Object run() {
+        return shown.get().<Object>map(RunData::run).orElse(this);
+    }
+
+    @Override
+    public CompletableFuture<LogRange> read(
+            TopicPartition id, int node, long fromOffset, int recordsMax) {
+        RunData data = shown.get().orElse(null);
+        return data == null
+                ? CompletableFuture.failedFuture(
+                        new IllegalStateException("The cluster is still starting."))
+                : reader.apply(() -> data.records(id, node, fromOffset, recordsMax));
+    }
+
+    @Override
+    public @Nullable RecordFate fate(RecordId id) {
+        return shown.get().map(data -> data.fate(id)).orElse(null);
+    }
+
+    @Override
+    public @Nullable GroupPosition position(String group, TopicPartition partition) {
+        return shown.get().map(data -> data.position(group, partition)).orElse(null);
+    }
+}
