@@ -8,7 +8,6 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.live.EventHub;
-import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
@@ -57,12 +56,11 @@ import dev.vitrine.ui.panel.MetricRow;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.panel.ZoomControl;
 import dev.vitrine.ui.run.CurrentSession;
-import dev.vitrine.ui.run.Pulse;
 import dev.vitrine.ui.run.RunFiles;
 import dev.vitrine.ui.run.RunIncidents;
+import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.TimeTravel;
-import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.view.View;
 import dev.vitrine.ui.view.charts.ChartsView;
 import dev.vitrine.ui.view.checks.ChecksView;
@@ -113,13 +111,15 @@ public final class VitrineWindow implements AutoCloseable {
     private final BusyNotice busy = new BusyNotice();
     private final StartOptions options;
     private final WindowPreferences preferences;
-    private final WindowModel model = new WindowModel();
+    private final Commands commands = new Commands(Platform::runLater, this::showError);
+    private final RunView view = new RunView(commands);
+    private final WindowModel model = view.model();
+    private final DrawingView stage = view.stage();
+    private final TimeTravel travel = view.travel();
     private final LessonModel lesson = new LessonModel();
     private final WindowRegions regions = new WindowRegions();
     private final TopBar bar = new TopBar();
-    private final StageLayout layout = new StageLayout();
-    private final DrawingView stage = new DrawingView(layout);
-    private final ZoomControl zoom = new ZoomControl(layout, this::redrawZoomed);
+    private final ZoomControl zoom = new ZoomControl(view.layout(), this::redrawZoomed);
     private final InspectorPanel inspector;
     private final Panels panels;
     private final WhyView why = new WhyView();
@@ -131,14 +131,11 @@ public final class VitrineWindow implements AutoCloseable {
     private final Notifications notifications;
     private final FilePrompt files = new FilePrompt(this::window);
     private final TextExport exports;
-    private final Commands commands;
-    private final TimeTravel travel;
     private final RunFiles runFiles;
     private final TimeActions time;
     private final RunIncidents incidents;
     private final TimeBar timeBar;
     private final Films films;
-    private final Pulse pulse;
     private final Scene scene;
     private final CurrentSession current;
     private final FaultActions faults;
@@ -164,16 +161,14 @@ public final class VitrineWindow implements AutoCloseable {
         this.preferences = preferences;
         notifications = new Notifications(stage);
         exports = new TextExport(files, notifications);
-        commands = new Commands(Platform::runLater, notifications::error);
-        travel = new TimeTravel(commands, this::showAnotherRun);
         current = new CurrentSession(commands, notifications, travel);
-        incidents = new RunIncidents(travel, this::now, model, notifications);
+        incidents = new RunIncidents(travel, view::now, model, notifications);
         runFiles =
                 new RunFiles(
                         travel, files, commands, notifications, this::askBeforeEnd, this::show);
         time = new TimeActions(current, travel, commands, notifications, runFiles, this::fork);
         timeBar = new TimeBar(time, ZoneId.systemDefault());
-        films = new Films(timeBar, travel, files, commands, notifications, model, layout);
+        films = new Films(timeBar, travel, files, commands, notifications, model, view.layout());
         faults = new FaultActions(current);
         popovers = new AddPopovers(regions.root(), model::snapshot, new AddActions(current));
         overlays = new Overlays(this::playFreely, popovers);
@@ -192,21 +187,9 @@ public final class VitrineWindow implements AutoCloseable {
                         forms);
         brokers = new BrokerActions(model, faults, inspector, stage, notifications);
         drawer = new Drawer(model, views());
-        pulse = new Pulse(this::show, this::frame, travel, this::showTime);
-        focus = new LessonFocus(model, layout, stage, this::openTab);
+        focus = new LessonFocus(model, view.layout(), stage, this::openTab);
         sessions =
-                new Sessions(
-                        options,
-                        model,
-                        lesson,
-                        bar,
-                        notifications,
-                        commands,
-                        current,
-                        pulse,
-                        travel,
-                        stage,
-                        focus);
+                new Sessions(options, view, lesson, bar, notifications, commands, current, focus);
         lessons =
                 new Lessons(
                         options.inItsLanguage(library, preferences),
@@ -281,17 +264,12 @@ public final class VitrineWindow implements AutoCloseable {
     }
 
     private void redrawZoomed() {
-        preferences.level(layout.chosen());
+        preferences.level(view.layout().chosen());
         stage.redraw();
     }
 
-    private void frame(long frameMs) {
-        model.frame(frameMs);
-        stage.frame(frameMs);
-        Session running = session();
-        busy.setVisible(running != null && running.cluster().isLagging());
-        drawer.view().frame(frameMs);
-        lessonLayout.frame(frameMs);
+    private void showError(String sentence) {
+        notifications.error(sentence);
     }
 
     /// Writes the file that a teacher reads with the command `answers`.
@@ -379,13 +357,11 @@ public final class VitrineWindow implements AutoCloseable {
         regions.root().getChildren().addAll(overlays.nodes());
         regions.root().getChildren().add(lecture.cover());
         stage.setId("stage");
-        layout.setContents(new StageRecords(current.logs(), System::nanoTime));
-        layout.choose(preferences.level());
+        view.layout().choose(preferences.level());
     }
 
     private void connect() {
-        stage.selectionProperty().bindBidirectional(model.selectionProperty());
-        model.marksProperty().subscribe(stage::setMarks);
+        view.setListener(new RunPanels());
         stage.setOnAction(brokers::act);
         stage.setMinSize(STAGE_WIDTH_MIN, STAGE_HEIGHT_MIN);
         drawer.setOnAction(brokers::act);
@@ -551,14 +527,37 @@ public final class VitrineWindow implements AutoCloseable {
     ///
     /// @param nowMs the engine's time
     void show(Snapshot snapshot, long nowMs) {
-        model.showFaults(current.faults());
-        model.show(snapshot, nowMs);
-        current.observe(snapshot);
-        stage.show(snapshot, nowMs);
-        drawer.show(snapshot, nowMs);
-        metrics.show(snapshot, nowMs);
-        lessonLayout.show(snapshot, nowMs);
-        showTime();
+        view.show(snapshot, nowMs);
+    }
+
+    /// Lets the bars, panels and the lesson view follow the run.
+    private final class RunPanels implements RunView.Listener {
+        @Override
+        public void onFrame(long frameMs) {
+            Session running = session();
+            busy.setVisible(running != null && running.cluster().isLagging());
+            drawer.view().frame(frameMs);
+            lessonLayout.frame(frameMs);
+        }
+
+        @Override
+        public void onSnapshot(Snapshot snapshot, long nowMs) {
+            current.observe(snapshot);
+            drawer.show(snapshot, nowMs);
+            metrics.show(snapshot, nowMs);
+            lessonLayout.show(snapshot, nowMs);
+            showTime();
+        }
+
+        @Override
+        public void onTick() {
+            showTime();
+        }
+
+        @Override
+        public void onAnotherRun() {
+            why.askOfSelection();
+        }
     }
 
     private void show(Recording run) {
@@ -577,38 +576,9 @@ public final class VitrineWindow implements AutoCloseable {
         return travel;
     }
 
-    /// The current state, whatever is shown.
-    private Snapshot now() {
-        return pulse.now();
-    }
-
-    private void showAnotherRun() {
-        model.changeRun();
-        why.askOfSelection();
-    }
-
     private void showTime() {
         incidents.update();
-        FrameTraffic traffic = pulse.now().traffic();
-        Recording recording = travel.recording();
-        long lastMs = Math.max(recording.lastMs(), model.nowMs());
-        long firstMs = recording.size() == 0 ? lastMs : recording.firstMs();
-        timeBar.show(
-                new TimeBar.State(
-                        traffic.paused(),
-                        traffic.slowdown(),
-                        travel.isPast(),
-                        travel.isOver(),
-                        firstMs,
-                        travel.isPast() ? recording.lastMs() : lastMs,
-                        travel.isPast() ? travel.wantedMs() : lastMs,
-                        recording.isFull(),
-                        travel.branches().runs(),
-                        travel.branches().marks(),
-                        incidents.marks(),
-                        travel.isPast()
-                                ? model.snapshot().traffic().dates().at(travel.wantedMs())
-                                : traffic.dates().at(lastMs)));
+        timeBar.show(view.time(incidents.marks()));
     }
 
     /// The shown cluster; null while it starts.
@@ -650,7 +620,7 @@ public final class VitrineWindow implements AutoCloseable {
     /// Shows the events of a hub, without a cluster for commands.
     void watch(Stage on, EventHub hub) {
         show(on);
-        pulse.attach(hub, null);
+        view.attach(hub, null);
     }
 
     private void show(Stage on) {
@@ -663,7 +633,7 @@ public final class VitrineWindow implements AutoCloseable {
         scene.widthProperty().subscribe((was, now) -> keepSize());
         scene.heightProperty().subscribe((was, now) -> keepSize());
         stage.requestFocus();
-        pulse.start();
+        view.start();
     }
 
     private void keepSize() {
@@ -734,14 +704,13 @@ public final class VitrineWindow implements AutoCloseable {
     @Override
     public void close() {
         lecture.close();
-        pulse.stop();
-        pulse.detach();
+        view.stop();
         films.close();
         popovers.hide();
         preferences.save();
         lessons.close();
         sessions.close();
-        travel.close();
+        view.close();
         appearance.close();
         Texts.use(LessonLibrary.ENGLISH, Map.of(), Map.of());
     }

@@ -17,15 +17,13 @@ import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.run.Branch;
 import dev.vitrine.ui.run.Branch.Origin;
 import dev.vitrine.ui.run.Branch.Script;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.OwnChanges;
-import dev.vitrine.ui.run.Pulse;
+import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.SessionSwitch;
 import dev.vitrine.ui.run.TimeTravel;
@@ -61,13 +59,12 @@ public final class Sessions {
     private static final int DIFFERENCES_SHOWN = 4;
 
     private final StartOptions options;
-    private final WindowModel model;
+    private final RunView view;
     private final LessonModel lessonModel;
     private final RunTitle bar;
     private final Notifications notifications;
     private final Commands commands;
     private final CurrentSession current;
-    private final Pulse pulse;
     private final TimeTravel travel;
     private final LessonFocus focus;
     private final SessionSwitch sessionSwitch = new SessionSwitch();
@@ -88,27 +85,23 @@ public final class Sessions {
 
     public Sessions(
             StartOptions options,
-            WindowModel model,
+            RunView view,
             LessonModel lessonModel,
             RunTitle bar,
             Notifications notifications,
             Commands commands,
             CurrentSession current,
-            Pulse pulse,
-            TimeTravel travel,
-            DrawingView stage,
             LessonFocus focus) {
         this.options = options;
-        this.model = model;
+        this.view = view;
         this.lessonModel = lessonModel;
         this.bar = bar;
         this.notifications = notifications;
         this.commands = commands;
         this.current = current;
-        this.pulse = pulse;
-        this.travel = travel;
+        this.travel = view.travel();
         this.focus = focus;
-        stage.setOnPick(this::picked);
+        view.stage().setOnPick(this::picked);
     }
 
     /// @param lessonLayout shows lessons
@@ -135,7 +128,7 @@ public final class Sessions {
                 changes != null
                         && (changes.exist()
                                 || travel.branches().running().origin() != null
-                                || pulse.now().topics().stream()
+                                || view.now().topics().stream()
                                         .anyMatch(Snapshot.TopicView::isFedFromOutside));
         if (hasWork) {
             discardQuestion.accept(ending);
@@ -149,9 +142,7 @@ public final class Sessions {
         int none = leave();
         notifications.progressEnded();
         lessonModel.leave();
-        pulse.detach();
-        model.begin(Map.of());
-        travel.show(new RecordedRun(run));
+        view.show(new RecordedRun(run));
         bar.breadcrumb(() ->
                 run.title().isEmpty() ? say("Recorded run") : say("Recorded run: %s", run.title()));
         commands.run(() -> sessionSwitch.end(none));
@@ -274,7 +265,7 @@ public final class Sessions {
                             new LessonPlay(
                                     lesson,
                                     lessonModel,
-                                    model::snapshot,
+                                    view.model()::snapshot,
                                     Platform::runLater,
                                     aim -> {
                                         focus.follow(aim);
@@ -424,7 +415,7 @@ public final class Sessions {
             Function<EventHub, Session> open, @Nullable Origin origin, Consumer<Session> then) {
         EventHub hub = new EventHub();
         int mine = leave();
-        pulse.attach(hub, origin);
+        view.attach(hub, origin);
         if (origin == null) {
             notifications.progressEnded();
         }
@@ -481,10 +472,8 @@ public final class Sessions {
     }
 
     private void started(Session started) {
-        travel.show(started.run());
         current.replace(started);
-        model.begin(started.run().timings().settings(TimingPreset.Where.BROKER));
-        pulse.follow(started.cluster().clock());
+        view.show(started.run());
         bar.timings(started.run().timings());
         if (!started.remark().isEmpty()) {
             notifications.info(started.remark());

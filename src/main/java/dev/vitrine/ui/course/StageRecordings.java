@@ -80,7 +80,6 @@ public final class StageRecordings implements RecordedStages {
     private record Contents(Map<Replica, LogRange> logs, LedgerPage ledger)
             implements RecordContents.Fixed {
         static Contents of(RecordedMoment end) {
-
             Map<Replica, LogRange> logs = new HashMap<>();
             Snapshot snapshot = end.snapshot();
             for (PartitionView partition : snapshot.partitions()) {

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 
-/// Updates the window once a frame: reads the new events, applies them, shows one snapshot.
-public final class Pulse extends AnimationTimer {
+/// Updates a [RunView] once a frame: reads the new events, applies them, shows one snapshot.
+final class Pulse extends AnimationTimer {
     /// Events that are buffered for a slow window. Beyond this, requests are dropped and the
     /// picture says "sampled".
     private static final int EVENTS_MAX = 50_000;
@@ -66,11 +66,7 @@ public final class Pulse extends AnimationTimer {
     /// @param frame receives each frame's time in ms first
     /// @param travel knows whether the past is shown, and records the events
     /// @param ticked called regularly while the past is shown, because the current run continues
-    public Pulse(
-            ObjLongConsumer<Snapshot> show,
-            LongConsumer frame,
-            TimeTravel travel,
-            Runnable ticked) {
+    Pulse(ObjLongConsumer<Snapshot> show, LongConsumer frame, TimeTravel travel, Runnable ticked) {
         this.show = show;
         this.frame = frame;
         this.travel = travel;
@@ -80,7 +76,7 @@ public final class Pulse extends AnimationTimer {
     /// Starts over with the events of another hub.
     ///
     /// @param origin the fork that starts this run; null for none
-    public void attach(EventHub hub, Branch.@Nullable Origin origin) {
+    void attach(EventHub hub, Branch.@Nullable Origin origin) {
         detach();
         travel.begin(origin);
         projector = new Projector();
@@ -92,11 +88,11 @@ public final class Pulse extends AnimationTimer {
     }
 
     /// @param clock the engine's
-    public void follow(Clock clock) {
+    void follow(Clock clock) {
         this.clock = clock;
     }
 
-    public void detach() {
+    void detach() {
         if (subscription != null) {
             subscription.close();
             subscription = null;
@@ -152,7 +148,7 @@ public final class Pulse extends AnimationTimer {
     }
 
     /// The current state, whatever is shown.
-    public Snapshot now() {
+    Snapshot now() {
         return snapshot;
     }
 

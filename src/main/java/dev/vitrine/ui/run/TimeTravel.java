@@ -39,7 +39,7 @@ public final class TimeTravel implements AutoCloseable {
     private boolean news;
 
     /// @param onAnotherRun called when another run is shown
-    public TimeTravel(Commands commands, Runnable onAnotherRun) {
+    TimeTravel(Commands commands, Runnable onAnotherRun) {
         this.commands = commands;
         this.onAnotherRun = onAnotherRun;
         this.branches = new Branches(ended -> commands.run(ended::close));
@@ -57,7 +57,7 @@ public final class TimeTravel implements AutoCloseable {
 
     /// Shows a recorded run at its end, or the live run that [#begin] has announced. That must
     /// happen before any of its clients starts, so that the recording has the whole ledger.
-    public void show(Run next) {
+    void show(Run next) {
         run = next;
         switch (next) {
             case LiveRun live -> {

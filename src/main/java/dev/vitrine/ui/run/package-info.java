@@ -1,8 +1,10 @@
 /// The run that the window shows.
 ///
-/// 1. [Session] controls a running cluster, and [SessionSwitch] keeps one at a time.
-/// 2. [CurrentSession] runs commands on it and reads its logs for the views.
-/// 3. [Pulse] reads the events once a frame and shows one snapshot.
-/// 4. [TimeTravel] shows earlier moments, and [Branches] keeps the runs that were forked.
+/// 1. [RunView] shows one run with its stage, selection and time. Its [Pulse] reads the events once
+///    a frame.
+/// 2. [TimeTravel] decides which moment is shown, and [Branches] keeps the runs that were forked.
+/// 3. [ShownLogs] and [ShownLedger] read that moment for the views.
+/// 4. [Session] controls a live run, [SessionSwitch] keeps one at a time, and [CurrentSession] runs
+///    commands on it.
 /// 5. [RunFiles] saves and opens runs.
 package dev.vitrine.ui.run;

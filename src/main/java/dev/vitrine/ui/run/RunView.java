@@ -1,0 +1,192 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.projection.snapshot.FrameTraffic;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.run.LiveRun;
+import dev.vitrine.run.RecordedRun;
+import dev.vitrine.run.Run;
+import dev.vitrine.run.RunData;
+import dev.vitrine.ui.common.Commands;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.panel.RunSlider;
+import dev.vitrine.ui.panel.TimeBar;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.view.logs.StageRecords;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+
+/// Shows one run, live or recorded, with its own stage, selection and time. It only reads the run.
+/// A scene can have several views. All methods are for the JavaFX thread.
+///
+/// ```text
+/// a live run:      attach(hub) ──► the cluster starts ──► show(run)
+/// a recorded run:  show(run)
+/// ```
+public final class RunView implements AutoCloseable {
+    /// The parts of a window that show the same run.
+    public interface Listener {
+        /// A frame of the screen begins.
+        void onFrame(long frameMs);
+
+        /// The stage shows a snapshot.
+        ///
+        /// @param nowMs the engine's time
+        void onSnapshot(Snapshot snapshot, long nowMs);
+
+        /// Called regularly while the past is shown, because the current run continues.
+        void onTick();
+
+        /// Another branch of a fork is shown.
+        void onAnotherRun();
+    }
+
+    private final WindowModel model = new WindowModel();
+    private final StageLayout layout = new StageLayout();
+    private final DrawingView stage = new DrawingView(layout);
+    private final TimeTravel travel;
+    private final Pulse pulse;
+    private @Nullable Listener listener;
+
+    /// @param commands reads logs and computes past moments in the background
+    public RunView(Commands commands) {
+        travel = new TimeTravel(commands, this::changeRun);
+        pulse = new Pulse(this::show, this::frame, travel, this::tick);
+        layout.setContents(
+                new StageRecords(new ShownLogs(travel::data, commands::ask), System::nanoTime));
+        stage.selectionProperty().bindBidirectional(model.selectionProperty());
+        model.marksProperty().subscribe(stage::setMarks);
+    }
+
+    public void setListener(Listener listener) {
+        this.listener = listener;
+    }
+
+    /// The node to put into a scene.
+    public DrawingView stage() {
+        return stage;
+    }
+
+    public StageLayout layout() {
+        return layout;
+    }
+
+    /// The shown snapshot and the selection.
+    public WindowModel model() {
+        return model;
+    }
+
+    public TimeTravel travel() {
+        return travel;
+    }
+
+    /// The present state of a live run, whatever is shown.
+    public Snapshot now() {
+        return pulse.now();
+    }
+
+    /// Updates the view once a frame from now on.
+    public void start() {
+        pulse.start();
+    }
+
+    /// Starts over with the events of a hub. Call it before the cluster starts, so that no event is
+    /// missed.
+    ///
+    /// @param origin the fork that starts this run; null for none
+    public void attach(EventHub hub, Branch.@Nullable Origin origin) {
+        pulse.attach(hub, origin);
+    }
+
+    /// Shows the live run of the attached hub, before any of its clients starts. Or shows a
+    /// recorded run at its end; the view then owns the recording.
+    public void show(Run run) {
+        travel.show(run);
+        switch (run) {
+            case LiveRun live -> {
+                model.begin(live.timings().settings(TimingPreset.Where.BROKER));
+                pulse.follow(live.cluster().clock());
+            }
+            case RecordedRun _ -> {
+                pulse.detach();
+                model.begin(Map.of());
+            }
+        }
+    }
+
+    /// Shows a snapshot.
+    ///
+    /// @param nowMs the engine's time
+    public void show(Snapshot snapshot, long nowMs) {
+        model.showFaults(travel.data().map(RunData::faults).orElse(List.of()));
+        model.show(snapshot, nowMs);
+        stage.show(snapshot, nowMs);
+        if (listener != null) {
+            listener.onSnapshot(snapshot, nowMs);
+        }
+    }
+
+    private void frame(long frameMs) {
+        model.frame(frameMs);
+        stage.frame(frameMs);
+        if (listener != null) {
+            listener.onFrame(frameMs);
+        }
+    }
+
+    private void tick() {
+        if (listener != null) {
+            listener.onTick();
+        }
+    }
+
+    private void changeRun() {
+        model.changeRun();
+        if (listener != null) {
+            listener.onAnotherRun();
+        }
+    }
+
+    /// What a time bar shows of the run.
+    public TimeBar.State time(List<RunSlider.Trouble> troubles) {
+        FrameTraffic traffic = pulse.now().traffic();
+        Recording recording = travel.recording();
+        long lastMs = Math.max(recording.lastMs(), model.nowMs());
+        long firstMs = recording.size() == 0 ? lastMs : recording.firstMs();
+        return new TimeBar.State(
+                traffic.paused(),
+                traffic.slowdown(),
+                travel.isPast(),
+                travel.isOver(),
+                firstMs,
+                travel.isPast() ? recording.lastMs() : lastMs,
+                travel.isPast() ? travel.wantedMs() : lastMs,
+                recording.isFull(),
+                travel.branches().runs(),
+                travel.branches().marks(),
+                troubles,
+                travel.isPast()
+                        ? model.snapshot().traffic().dates().at(travel.wantedMs())
+                        : traffic.dates().at(lastMs));
+    }
+
+    /// Ends the updates.
+    public void stop() {
+        pulse.stop();
+        pulse.detach();
+    }
+
+    /// Ends the updates and releases the recordings. Close a live run first: it adds to its
+    /// recording.
+    @Override
+    public void close() {
+        stop();
+        travel.close();
+    }
+}
