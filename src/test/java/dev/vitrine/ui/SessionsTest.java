@@ -2,6 +2,8 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.EventHub;
 import dev.vitrine.ui.run.Session;
 
 import org.junit.jupiter.api.Tag;
@@ -36,6 +38,28 @@ class SessionsTest {
             Await.until("another cluster", () -> open.window().session() != null);
             assertThat(open.session()).isNotSameAs(before);
             assertThat(open.session().cluster().bootstrap()).isEqualTo(address);
+        }
+    }
+
+    @Test
+    void freePlayHasNoPlayerAndAvoidsAPortThatIsTaken() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Session session =
+                        Session.open(
+                                Session.freePlay(1),
+                                TimingPreset.CLASSROOM,
+                                taken.getLocalPort(),
+                                null,
+                                new EventHub())) {
+            session.awaitReady();
+
+            assertThat(session.player()).isEmpty();
+            assertThat(session.cluster().bootstrap()).doesNotEndWith(":" + taken.getLocalPort());
+            assertThat(session.remark())
+                    .endsWith(
+                            "The brokers listen on other ports: "
+                                    + session.cluster().bootstrap()
+                                    + ".");
         }
     }
 
