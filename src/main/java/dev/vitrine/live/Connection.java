@@ -119,8 +119,8 @@ final class Connection {
         this.channel = channel;
         this.localPort = localPort;
         this.in = new FrameReader(frameBytesMax);
-        this.inGate = new Gate(keeper.of(this, this::coming));
-        this.outGate = new Gate(keeper.of(this, this::going));
+        this.inGate = new Gate(keeper.of(this, this::inboundInfo));
+        this.outGate = new Gate(keeper.of(this, this::outboundInfo));
         this.outbound = peer instanceof Peer.Outbound;
         this.sent = outbound ? new SentRequests() : null;
         this.state = outbound ? State.CONNECTING : State.OPEN;
@@ -197,13 +197,15 @@ final class Connection {
     }
 
     /// Whether a frame may be written now.
-    boolean letsOut(int index, Conditions conditions) {
-        return outGate.lets(index, outside(conditions));
+    boolean maySend(int index, Conditions conditions) {
+        return outGate.mayPass(index, outside(conditions));
     }
 
     /// Whether the next received frame may go to the node.
-    boolean letsIn(Conditions conditions) {
-        return hasNext() && !readingIsCut(conditions.links()) && inGate.lets(0, inside(conditions));
+    boolean mayReceive(Conditions conditions) {
+        return hasNext()
+                && !readingIsCut(conditions.links())
+                && inGate.mayPass(0, inside(conditions));
     }
 
     /// Whether there is a received frame that the node can handle.
@@ -212,9 +214,9 @@ final class Connection {
     }
 
     /// The fault that drops the next frame, in either direction; null when there is none.
-    @Nullable String swallows(Conditions conditions) {
-        String going = outGate.swallowsHead(outside(conditions));
-        return going != null ? going : inGate.swallowsHead(inside(conditions));
+    @Nullable String droppingFault(Conditions conditions) {
+        String outgoing = outGate.faultDroppingHead(outside(conditions));
+        return outgoing != null ? outgoing : inGate.faultDroppingHead(inside(conditions));
     }
 
     /// Whether no fault holds a frame here.
@@ -228,8 +230,8 @@ final class Connection {
         if (isHidden) {
             return 0;
         }
-        long going = outGate.heldOn(route, outside(conditions));
-        return going != 0 ? going : inGate.heldOn(route, inside(conditions));
+        long outgoing = outGate.heldOn(route, outside(conditions));
+        return outgoing != 0 ? outgoing : inGate.heldOn(route, inside(conditions));
     }
 
     /// The gate that holds a frame; null when the frame is not here.
@@ -243,14 +245,14 @@ final class Connection {
     }
 
     /// Describes an outgoing frame.
-    private FrameInfo going(ByteBuffer frame) {
+    private FrameInfo outboundInfo(ByteBuffer frame) {
         return outbound
                 ? info(frame, self, remote, SentRequests.UNKNOWN, false)
                 : info(frame, self, remote, servingApi, true);
     }
 
     /// Describes an incoming frame.
-    private FrameInfo coming(ByteBuffer frame) {
+    private FrameInfo inboundInfo(ByteBuffer frame) {
         int at = frame.position();
         return sent != null && frame.remaining() >= Integer.BYTES
                 ? info(frame, remote, self, sent.apiOf(frame.getInt(at)), true)
@@ -293,7 +295,7 @@ final class Connection {
 
     /// Whether a client waits here for a response that it needs: to a request that the node has not
     /// read yet, or to one with records. A fetch that waits for records does not count.
-    boolean isOwedAnAnswer() {
+    boolean hasPendingResponse() {
         return isClients() && (!in.isEmpty() || (muted && servingApi == PRODUCE));
     }
 

@@ -90,7 +90,7 @@ final class Gate {
     /// A frame that arrived while something held frames back.
     static final class Held {
         private final FrameInfo info;
-        private final @Nullable String swallowedBy;
+        private final @Nullable String droppedBy;
         private long dueMs;
 
         /// Whether the user has delivered it: then neither faults nor a pause hold it back.
@@ -99,12 +99,12 @@ final class Gate {
         /// 0 until it has been reported.
         private long number;
 
-        private long toldUntilMs;
+        private long reportedUntilMs;
 
-        private Held(FrameInfo info, long dueMs, @Nullable String swallowedBy) {
+        private Held(FrameInfo info, long dueMs, @Nullable String droppedBy) {
             this.info = info;
             this.dueMs = dueMs;
-            this.swallowedBy = swallowedBy;
+            this.droppedBy = droppedBy;
         }
 
         long number() {
@@ -139,12 +139,12 @@ final class Gate {
             }
             Held each = waiting.get(index++);
             untilMs = later(untilMs, untilMs(each, conditions));
-            if (untilMs != 0 && (each.number == 0 || each.toldUntilMs != untilMs)) {
+            if (untilMs != 0 && (each.number == 0 || each.reportedUntilMs != untilMs)) {
                 if (each.number == 0) {
                     each.number = owner.nextFrame();
                     owner.keep(each.info, frame);
                 }
-                each.toldUntilMs = untilMs;
+                each.reportedUntilMs = untilMs;
                 owner.emit(each, each.info, untilMs);
             }
         }
@@ -181,12 +181,12 @@ final class Gate {
     }
 
     /// Whether a frame may pass when those before it have passed.
-    boolean lets(int index, Conditions conditions) {
+    boolean mayPass(int index, Conditions conditions) {
         if (index >= waiting.size()) {
             return waiting.isEmpty();
         }
         Held frame = waiting.get(index);
-        return frame.swallowedBy == null && untilMs(frame, conditions) == 0;
+        return frame.droppedBy == null && untilMs(frame, conditions) == 0;
     }
 
     /// Whether the user has delivered the first frame.
@@ -195,12 +195,12 @@ final class Gate {
     }
 
     /// The fault that drops the first frame now; null when there is none.
-    @Nullable String swallowsHead(Conditions conditions) {
+    @Nullable String faultDroppingHead(Conditions conditions) {
         if (waiting.isEmpty()) {
             return null;
         }
         Held head = waiting.getFirst();
-        return head.swallowedBy != null && untilMs(head, conditions) == 0 ? head.swallowedBy : null;
+        return head.droppedBy != null && untilMs(head, conditions) == 0 ? head.droppedBy : null;
     }
 
     /// When the first frame continues by itself; `Long.MAX_VALUE` when it does not, or may pass
@@ -225,15 +225,15 @@ final class Gate {
 
     /// The connection is closed, and all frames that waited are lost.
     ///
-    /// @param swallowedBy the fault that dropped the first frame, if that is the reason; else null
-    void broke(@Nullable String swallowedBy) {
+    /// @param droppedBy the fault that dropped the first frame, if that is the reason; else null
+    void broke(@Nullable String droppedBy) {
         for (Held each : waiting) {
-            if (swallowedBy != null && each == waiting.getFirst()) {
+            if (droppedBy != null && each == waiting.getFirst()) {
                 if (each.number == 0) {
                     each.number = owner.nextFrame();
                     owner.emit(each, each.info, HELD);
                 }
-                owner.emit(each, Way.SWALLOWED, swallowedBy);
+                owner.emit(each, Way.SWALLOWED, droppedBy);
             } else if (each.number != 0) {
                 owner.emit(each, Way.LOST, "");
             }

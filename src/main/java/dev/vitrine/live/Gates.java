@@ -76,9 +76,9 @@ final class Gates {
             return true;
         }
         connection.look(conditions);
-        String swallowedBy = connection.swallows(conditions);
-        if (swallowedBy != null) {
-            swallow(connection, swallowedBy);
+        String droppedBy = connection.droppingFault(conditions);
+        if (droppedBy != null) {
+            swallow(connection, droppedBy);
             return false;
         }
         nextDueMs = Math.min(nextDueMs, connection.dueMs(conditions));
@@ -86,20 +86,21 @@ final class Gates {
     }
 
     private void swallow(Connection connection, String by) {
-        boolean isGoing = connection.outGate.swallowsHead(connection.outside(conditions)) != null;
-        connection.inGate.broke(isGoing ? null : by);
-        connection.outGate.broke(isGoing ? by : null);
+        boolean isOutgoing =
+                connection.outGate.faultDroppingHead(connection.outside(conditions)) != null;
+        connection.inGate.broke(isOutgoing ? null : by);
+        connection.outGate.broke(isOutgoing ? by : null);
         breaker.accept(connection);
     }
 
     /// Whether the next received frame may go to the node.
     boolean letIn(Connection connection) {
-        return connection.letsIn(conditions);
+        return connection.mayReceive(conditions);
     }
 
     /// Whether a frame may be written now.
     boolean letOut(Connection connection, int index) {
-        return connection.letsOut(index, conditions);
+        return connection.maySend(index, conditions);
     }
 
     // ---- while the time is paused --------------------------------------------------------------

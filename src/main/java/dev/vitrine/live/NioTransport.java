@@ -379,7 +379,7 @@ final class NioTransport implements Transport {
     }
 
     private void emitHungUp(Connection connection) {
-        boolean gaveUp = connection.isOwedAnAnswer();
+        boolean gaveUp = connection.hasPendingResponse();
         if (gaveUp || (gates.isPaused() && connection.isClients())) {
             events.accept(
                     new Event.ClientHungUp(

@@ -45,7 +45,7 @@ final class Stepper {
     /// The node that takes a step, and whether it has reported an event.
     private volatile int stepped = NOBODY;
 
-    private volatile boolean hasTold;
+    private volatile boolean hasEmitted;
     private final Map<String, List<Integer>> inSync = new HashMap<>();
 
     Stepper(SortedMap<Integer, ManagedNode> members, DilatableClock clock) {
@@ -59,8 +59,8 @@ final class Stepper {
             if (!clock.isPaused()) {
                 throw new ClusterException("a step is only possible while the time is paused");
             }
-            hasTold = false;
-            for (int i = 0; i < SILENT_INPUTS_MAX && !hasTold; i++) {
+            hasEmitted = false;
+            for (int i = 0; i < SILENT_INPUTS_MAX && !hasEmitted; i++) {
                 if (!stepOnce()) {
                     return i > 0;
                 }
@@ -141,7 +141,7 @@ final class Stepper {
         if (event.node() == stepped
                 && !(event instanceof Event.FrameParked)
                 && !(event instanceof Event.FrameMovedOn)) {
-            hasTold = true;
+            hasEmitted = true;
         }
         boolean isInSync = event instanceof Event.PartitionChanged e && changesInSync(e);
         Run current = run;

@@ -17,7 +17,7 @@ import dev.vitrine.projection.snapshot.NodesFold;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Counters;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.projection.snapshot.TransactionsFold;
@@ -97,7 +97,8 @@ public final class Projector implements Copyable {
             }
             case Event.PartitionChanged e -> {
                 topics.partitionChanged(e);
-                clientMetadata.leaderTold(new TopicPartition(e.topic(), e.partition()), e.atMs());
+                clientMetadata.onLeaderChanged(
+                        new TopicPartition(e.topic(), e.partition()), e.atMs());
             }
             case Event.FeatureLevelChanged e -> nodes.featureLevelChanged(e);
             case Event.ConfigChanged e -> topics.configChanged(e);
@@ -113,7 +114,7 @@ public final class Projector implements Copyable {
             case Event.LogCut e ->
                     activity.emit(
                             e.atMs(),
-                            e.tail() ? Tone.WARNING : Tone.BAD,
+                            e.tail() ? Severity.WARNING : Severity.BAD,
                             new Subject.OfNode(e.node()),
                             nodes.text(e.node()) + ": " + e.text());
             case Event.LogTruncated e -> topics.truncated(e);
@@ -122,8 +123,8 @@ public final class Projector implements Copyable {
             case Event.ReplicaDeleted e -> topics.replicaDeleted(e);
             case Event.GroupChanged e -> {
                 groups.changed(e);
-                clients.groupTold(e.group(), e.members());
-                clientMetadata.groupTold(e.group(), e.atMs());
+                clients.onGroupChanged(e.group(), e.members());
+                clientMetadata.onGroupChanged(e.group(), e.atMs());
             }
             case Event.GroupMemberJoined e -> groups.joined(e, clients.isOfApp(e.clientId()));
             case Event.GroupMemberLeft e -> groups.left(e);
@@ -133,7 +134,7 @@ public final class Projector implements Copyable {
             case Event.TargetAssignmentComputed e -> groups.targeted(e);
             case Event.MemberReconciled e -> {
                 groups.reconciled(e);
-                clientMetadata.groupTold(e.group(), e.atMs());
+                clientMetadata.onGroupChanged(e.group(), e.atMs());
             }
             case Event.OffsetCommitted e -> groups.committed(e);
             case Event.OffsetsForgotten e -> groups.forgotten(e);
@@ -165,7 +166,7 @@ public final class Projector implements Copyable {
                 if (e.way() == Event.Way.SWALLOWED) {
                     activity.emit(
                             e.atMs(),
-                            Tone.WARNING,
+                            Severity.WARNING,
                             new Subject.OfNode(e.node()),
                             (FaultText.isByHand(e.why()) ? "the user" : "a fault of this link")
                                     + " dropped "
@@ -177,7 +178,7 @@ public final class Projector implements Copyable {
             case Event.FrameRefused e ->
                     activity.emit(
                             e.atMs(),
-                            Tone.WARNING,
+                            Severity.WARNING,
                             new Subject.OfNode(e.node()),
                             nodes.text(e.node())
                                     + " closed a connection: "
@@ -196,7 +197,7 @@ public final class Projector implements Copyable {
             case Event.ConsumerProgressed e -> clients.consumed(e);
             case Event.ConsumerRebalanced e -> groups.rebalanced(e);
             case Event.ConsumerPaused e -> groups.paused(e);
-            case Event.ClientBelieved e -> clientMetadata.told(e);
+            case Event.ClientBelieved e -> clientMetadata.onClientBelieved(e);
             case Event.RecordsLost e -> {
                 topics.recordsLost(e);
                 clients.recordsLost(e);

@@ -77,7 +77,7 @@ final class TopBar implements RunTitle {
         WindowRegions.load("top-bar.fxml", this);
         Tooltip.install(controller, controllerTip);
         rest.setTooltip(new Tooltip(rest.getAccessibleText()));
-        rest.setOnShowing(event -> rest.getItems().setAll(whatHasNoRoom()));
+        rest.setOnShowing(event -> rest.getItems().setAll(overflowItems()));
         // JavaFX does not open a menu without items.
         rest.getItems().setAll(new MenuItem(""));
         for (Button button : adders()) {
@@ -165,7 +165,7 @@ final class TopBar implements RunTitle {
         return text;
     }
 
-    private List<MenuItem> whatHasNoRoom() {
+    private List<MenuItem> overflowItems() {
         List<MenuItem> items = new ArrayList<>();
         for (String text : chipsAway()) {
             items.add(new CustomMenuItem(new Label(text), false));

@@ -78,7 +78,7 @@ public final class LedgerState implements Copyable {
                 totalsOf(it.id().producer()).failed(it.error());
                 change(it.id(), fate -> fate.failed(it.error()));
             }
-            case LedgerEntry.Seen it -> see(it);
+            case LedgerEntry.Seen it -> onSeen(it);
             case LedgerEntry.Cut it ->
                     sightings
                             .cut(it.topic(), it.partition(), it.node(), it.from())
@@ -144,7 +144,7 @@ public final class LedgerState implements Copyable {
         }
     }
 
-    private void see(LedgerEntry.Seen entry) {
+    private void onSeen(LedgerEntry.Seen entry) {
         entry.byOffset()
                 .forEach((offset, id) -> {
                     RecordFate fate = fates.get(id);

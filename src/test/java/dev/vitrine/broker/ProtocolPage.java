@@ -71,8 +71,8 @@ final class ProtocolPage {
                 ApiKeys.apisForListener(listener).stream()
                         .sorted(Comparator.comparingInt(api -> api.id))
                         .toList();
-        long real = count(apis, served, ApiSupport.Standing.REAL);
-        long simplified = count(apis, served, ApiSupport.Standing.SIMPLIFIED);
+        long real = count(apis, served, ApiSupport.SupportLevel.REAL);
+        long simplified = count(apis, served, ApiSupport.SupportLevel.SIMPLIFIED);
         return "%d APIs: %d real, %d simplified, %d absent.%n%n"
                         .formatted(apis.size(), real, simplified, apis.size() - real - simplified)
                 + "| key | API | Kafka | Vitrine | | notes |\n|---|---|---|---|---|---|\n"
@@ -80,9 +80,9 @@ final class ProtocolPage {
     }
 
     private static long count(
-            List<ApiKeys> apis, Map<ApiKeys, ApiSupport> served, ApiSupport.Standing standing) {
+            List<ApiKeys> apis, Map<ApiKeys, ApiSupport> served, ApiSupport.SupportLevel level) {
         return apis.stream()
-                .filter(api -> served.containsKey(api) && served.get(api).standing() == standing)
+                .filter(api -> served.containsKey(api) && served.get(api).level() == level)
                 .count();
     }
 
@@ -97,7 +97,7 @@ final class ProtocolPage {
                         api.name,
                         kafka,
                         versions(support.min(), support.max()),
-                        support.standing().name().toLowerCase(Locale.ROOT),
+                        support.level().name().toLowerCase(Locale.ROOT),
                         notes(support));
     }
 

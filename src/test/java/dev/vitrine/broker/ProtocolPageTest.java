@@ -96,7 +96,7 @@ class ProtocolPageTest {
     void whatIsSimplifiedSaysHow() {
         for (Listener listener : Listener.values()) {
             assertThat(node.supportedApis(listener))
-                    .filteredOn(support -> support.standing() == ApiSupport.Standing.SIMPLIFIED)
+                    .filteredOn(support -> support.level() == ApiSupport.SupportLevel.SIMPLIFIED)
                     .allSatisfy(support -> assertThat(support.notes()).isNotEmpty());
         }
     }

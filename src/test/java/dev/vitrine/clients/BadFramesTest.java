@@ -114,7 +114,7 @@ class BadFramesTest {
     }
 
     @Test
-    void aClientOfTheFutureIsToldWhichVersionsThereAre() throws Exception {
+    void newerClientGetsTheSupportedVersions() throws Exception {
         try (RawClient client = new RawClient(port)) {
             ByteBuffer answer =
                     client.sendFrame(head(ApiKeys.API_VERSIONS.id, 99)).answer().orElseThrow();

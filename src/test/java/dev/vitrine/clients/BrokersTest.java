@@ -82,7 +82,7 @@ class BrokersTest {
     }
 
     @Test
-    void featuresAreToldAndUpdated() throws Exception {
+    void featuresAreDescribedAndUpdated() throws Exception {
         try (LiveCluster kafka = LiveCluster.of(1)) {
             FeatureMetadata fresh = kafka.admin.describeFeatures().featureMetadata().get();
             assertThat(fresh.finalizedFeatures().get("metadata.version").maxVersionLevel())

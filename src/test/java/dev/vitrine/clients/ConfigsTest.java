@@ -127,7 +127,7 @@ class ConfigsTest {
     }
 
     @Test
-    void aNewTopicTellsWhereItsSettingsComeFrom() throws Exception {
+    void newTopicReportsTheSourcesOfItsSettings() throws Exception {
         set(ALL_BROKERS, "log.roll.ms", "7000000");
         try {
             Config born =

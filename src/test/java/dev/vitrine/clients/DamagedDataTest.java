@@ -3,7 +3,7 @@ package dev.vitrine.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -121,7 +121,8 @@ class DamagedDataTest {
 
     private static List<String> told(Snapshot now) {
         return now.activity().stream()
-                .filter(line -> line.tone() == Tone.WARNING || line.tone() == Tone.BAD)
+                .filter(line ->
+                        line.severity() == Severity.WARNING || line.severity() == Severity.BAD)
                 .map(Snapshot.ActivityLine::text)
                 .toList();
     }

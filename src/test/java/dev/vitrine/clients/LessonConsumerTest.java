@@ -107,7 +107,7 @@ class LessonConsumerTest {
     }
 
     @Test
-    void whoWorksOnWhatAPollBroughtTellsHowFarItIs() {
+    void consumerReportsItsProgressWhileItProcessesAPoll() {
         workload.startConsumer(plan(Commit.AUTO, 500));
 
         await(LessonConsumerTest::isOnItsWay);

@@ -425,15 +425,15 @@ class ClusterTest extends WithToys {
                 .hasMessageContaining("no controller is active");
         // What stands in the log of an earlier life does not count.
         for (int node = 1; node <= 2; node++) {
-            tellRegistered(node, 1, 5);
-            tellRegistered(node, 2, 6);
+            emitRegistered(node, 1, 5);
+            emitRegistered(node, 2, 6);
         }
         toys.get(1).events.accept(new Event.ControllerActivated(1, 0, 3));
         assertThatThrownBy(() -> cluster.awaitReady(Duration.ZERO))
                 .hasMessageContaining("node 1 does not know yet that broker 1 is registered");
         for (int node = 1; node <= 2; node++) {
-            tellRegistered(node, 1, 15);
-            tellRegistered(node, 2, 16);
+            emitRegistered(node, 1, 15);
+            emitRegistered(node, 2, 16);
         }
         cluster.awaitReady(Duration.ZERO);
         cluster.kill(2, false);
@@ -443,7 +443,7 @@ class ClusterTest extends WithToys {
                 .hasMessageContaining("broker 2");
     }
 
-    private void tellRegistered(int node, int broker, long epoch) throws InterruptedException {
+    private void emitRegistered(int node, int broker, long epoch) throws InterruptedException {
         Consumer<Event> events = toys.get(node).events;
         events.accept(new Event.BrokerRegistered(node, 0, broker, epoch, "127.0.0.1", 1, ""));
         events.accept(new Event.BrokerFencingChanged(node, 0, broker, epoch, false, false));

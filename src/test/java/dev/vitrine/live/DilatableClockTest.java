@@ -127,7 +127,7 @@ class DilatableClockTest {
     }
 
     @Test
-    void aChangeOfPaceIsTold() {
+    void changeOfPaceIsReported() {
         AtomicLong told = new AtomicLong();
         clock.onChange(told::incrementAndGet);
         clock.pause();
@@ -140,7 +140,7 @@ class DilatableClockTest {
     }
 
     @Test
-    void whatTwoDoAtATimeIsDoneAndToldBoth() throws InterruptedException {
+    void twoConcurrentChangesAreBothAppliedAndReported() throws InterruptedException {
         AtomicReference<String> told = new AtomicReference<>("");
         clock.onPace((paused, slowdown) -> told.set(paused + " " + slowdown));
         for (int slowdown = 2; slowdown <= 1_000; slowdown++) {

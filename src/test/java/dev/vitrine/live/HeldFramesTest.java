@@ -40,7 +40,7 @@ class HeldFramesTest extends TwoTalkers {
     }
 
     @Test
-    void aHeldFrameIsToldAndDeliveredByItsNumberAndTheOthersStay() throws Exception {
+    void heldFrameIsReportedAndDeliveredByItsNumberAndTheOthersStay() throws Exception {
         apply("hold 2->1");
         say("fetch", "fetch");
         FrameParked first = parked(2);
@@ -242,7 +242,7 @@ class HeldFramesTest extends TwoTalkers {
     }
 
     @Test
-    void nothingIsToldWhileNothingIsAmiss() throws Exception {
+    void nothingIsReportedWithoutAFault() throws Exception {
         say("fetch", "fetch");
         awaitNote(2, "answered 3");
         assertThat(heard.all())

@@ -73,7 +73,7 @@ class StandstillTest extends WithToys {
     }
 
     @Test
-    void whatComesWaitsAndIsToldAndIsTakenWhenTimeGoesOn() throws Exception {
+    void incomingFrameWaitsAndIsReportedAndIsHandledWhenTimeResumes() throws Exception {
         start(1);
         try (Plug plug = plug(1)) {
             plug.ask("before");

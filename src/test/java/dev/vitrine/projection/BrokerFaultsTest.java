@@ -10,7 +10,7 @@ import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
 
 import org.junit.jupiter.api.Test;
@@ -61,13 +61,13 @@ class BrokerFaultsTest extends EventsByHand {
                     deliver #17         | the user delivers frame #17
                     burn 2              | burn 2
                     """)
-    void eachIsToldInPlainWords(String words, String plain) {
+    void eachFaultIsDescribedInPlainWords(String words, String plain) {
         fault(words);
         assertThat(lastLine().text()).isEqualTo(plain);
     }
 
     @Test
-    void aPausedBrokerIsUpAndToldOfOnce() {
+    void pausedBrokerIsUpAndIsReportedOnce() {
         int before = projector.snapshot().activity().size();
         emit(new Event.NodePaused(2, now, true));
         fault("pause 2");
@@ -82,7 +82,7 @@ class BrokerFaultsTest extends EventsByHand {
                 .containsExactly(
                         "broker 2 is paused: it looks alive and answers nothing",
                         "broker 2 goes on");
-        assertThat(lastLine().tone()).isEqualTo(Tone.GOOD);
+        assertThat(lastLine().severity()).isEqualTo(Severity.GOOD);
     }
 
     @Test
@@ -102,7 +102,7 @@ class BrokerFaultsTest extends EventsByHand {
     }
 
     @Test
-    void aWipedDiskHasNoLogsUntilItsBrokerTellsOfNewOnes() {
+    void wipedDiskHasNoLogsUntilItsBrokerReportsNewOnes() {
         for (int node : List.of(1, 2)) {
             emit(new Event.ReplicaOpened(node, now, "orders", 0, 0, 5, 5, List.of()));
         }

@@ -100,7 +100,7 @@ class ProjectorTest {
     }
 
     @Test
-    void theNewestPartitionEpochWinsWhoeverTellsLast() {
+    void newestPartitionEpochWinsInAnyOrderOfEvents() {
         startNodes(3);
         createOrders();
         assertThat(projector.snapshot().counters().leaderChanges()).isZero();
@@ -141,7 +141,7 @@ class ProjectorTest {
     }
 
     @Test
-    void aDeletedTopicDoesNotComeBackByALateTellerAndANewOneOfItsNameStartsAfresh() {
+    void lateEventDoesNotRestoreADeletedTopicAndANewOneOfItsNameStartsEmpty() {
         startNodes(2);
         createOrders();
         emit(changed(1, List.of(1), List.of(1), 1, 7, 9));
@@ -189,7 +189,7 @@ class ProjectorTest {
     }
 
     @Test
-    void compactionIsToldOfALogAndNotOfWhatWasCutOff() {
+    void compactionAppliesToALogAndNotToItsTruncatedPart() {
         startNodes(2);
         createOrders();
         emit(appended(2, 0, 9, 0));
@@ -375,7 +375,7 @@ class ProjectorTest {
     }
 
     @Test
-    void moreRequestsThanTheRingHoldsIsSaid() {
+    void snapshotIsMarkedAsSampledWhenRequestsOverflowTheBuffer() {
         startNodes(1);
         for (int i = 0; i < SnapshotLimits.MESSAGES_MAX; i++) {
             emit(request(1, i, Event.OUTSIDE, "a", "Fetch", ""));
@@ -522,7 +522,7 @@ class ProjectorTest {
     }
 
     @Test
-    void aSettingIsToldOnceThoughEveryNodeTellsIt() {
+    void settingIsShownOnceThoughEveryNodeReportsIt() {
         startNodes(2);
         createOrders();
         int before = projector.snapshot().activity().size();
@@ -552,7 +552,7 @@ class ProjectorTest {
     }
 
     @Test
-    void whoMayLeadThoughNotInSyncIsToldAndSeen() {
+    void eligibleLeaderReplicasAreReportedAndInTheSnapshot() {
         startNodes(3);
         createOrders();
         emit(
@@ -581,7 +581,7 @@ class ProjectorTest {
     }
 
     @Test
-    void aBrokerThatIsNoLongerRegisteredIsToldOnceForEachOfItsRegistrations() {
+    void unregisteredBrokerIsReportedOnceForEachOfItsRegistrations() {
         startNodes(2);
         emit(
                 new Event.BrokerRegistered(1, now, 2, 7, "localhost", 19092, ""),
@@ -595,7 +595,7 @@ class ProjectorTest {
     }
 
     @Test
-    void aFeatureIsToldWhenItsLevelIsAnother() {
+    void featureIsReportedWhenItsLevelChanges() {
         startNodes(2);
         emit(new Event.FeatureLevelChanged(1, now, "group.version", 1));
         int before = projector.snapshot().activity().size();
@@ -607,7 +607,7 @@ class ProjectorTest {
         assertThat(text().subList(before, text().size())).containsExactly("group.version is off");
     }
 
-    /// The lines that an event adds to the story, each with its tone.
+    /// The lines that an event adds to the story, each with its severity.
     private String told(Event event) {
         int before = projector.snapshot().activity().size();
         emit(event);
@@ -615,12 +615,12 @@ class ProjectorTest {
                 "; ",
                 projector.snapshot().activity().stream()
                         .skip(before)
-                        .map(line -> line.tone() + " " + line.text())
+                        .map(line -> line.severity() + " " + line.text())
                         .toList());
     }
 
     @Test
-    void storyTellsWhatBecomesOfANode() {
+    void activityListsTheChangesOfANode() {
         startNodes(2);
         assertThat(told(new Event.NodePaused(2, now, true)))
                 .isEqualTo("WARNING broker 2 is paused: it looks alive and answers nothing");
@@ -658,7 +658,7 @@ class ProjectorTest {
     }
 
     @Test
-    void storyTellsWhatBecomesOfALog() {
+    void activityListsTheChangesOfALog() {
         startNodes(2);
         createOrders();
         emit(appended(1, 0, 19, 0), appended(2, 0, 19, 0));
@@ -722,7 +722,7 @@ class ProjectorTest {
     }
 
     @Test
-    void storyTellsWhatBecomesOfATopic() {
+    void activityListsTheChangesOfATopic() {
         startNodes(1);
         assertThat(told(new Event.TopicCreated(1, now, "__consumer_offsets", "id-0", Map.of())))
                 .isEmpty();
@@ -736,7 +736,7 @@ class ProjectorTest {
     }
 
     @Test
-    void storyTellsWhereAPartitionMoves() {
+    void activityShowsWhereAPartitionMoves() {
         startNodes(3);
         createOrders();
         assertThat(told(moving(List.of(1, 2, 3, 4), List.of(4), List.of(1), 1)))
@@ -754,7 +754,7 @@ class ProjectorTest {
     }
 
     @Test
-    void storyTellsWhatBecomesOfAGroup() {
+    void activityListsTheChangesOfAGroup() {
         startNodes(1);
         Map<String, List<Integer>> first = Map.of("orders", List.of(0));
         Event.GroupMember member = new Event.GroupMember("m-1", "kitchen", "h", first);
@@ -881,7 +881,7 @@ class ProjectorTest {
     }
 
     @Test
-    void figuresOfAClientAreWhatItTellsAndWhatItIsAnswered() {
+    void figuresOfAClientComeFromItsReportsAndItsResponses() {
         startNodes(1);
         createOrders();
         emit(

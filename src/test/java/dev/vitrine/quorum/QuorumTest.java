@@ -238,7 +238,7 @@ final class QuorumTest {
     }
 
     @Test
-    void votesAndRolesAreTold() {
+    void votesAndRolesAreReported() {
         QuorumWorld world = new QuorumWorld(10, 3, 0).startAll();
         QuorumWorld.Machine leader = world.awaitLeader();
         assertThat(world.events)
@@ -429,7 +429,7 @@ final class QuorumTest {
     }
 
     @Test
-    void aReplicaThatDivergesIsToldWhere() {
+    void divergingReplicaLearnsWhereItDiverges() {
         QuorumWorld world = new QuorumWorld(16, 1, 0).startAll();
         QuorumWorld.Machine leader = world.machines.get(1);
         leader.append("a", 2);
@@ -538,7 +538,7 @@ final class QuorumTest {
     }
 
     @Test
-    void everyRoleIsToldWithItsReason() {
+    void everyRoleIsReportedWithItsReason() {
         Votes votes = Votes.of(1, List.of(1, 2, 3)).with(2, true);
         Role unattached = new Unattached(5, -1, -1, 0);
         Role follower = new Follower(5, -1, 3, 0, true, false);
@@ -583,7 +583,7 @@ final class QuorumTest {
     }
 
     @Test
-    void aFetchThatWaitsIsToldOnceAndSentAwayWhenTheLeaderResigns() {
+    void waitingFetchIsReportedOnceAndRejectedWhenTheLeaderResigns() {
         QuorumWorld world = new QuorumWorld(19, 1, 0).startAll();
         QuorumWorld.Machine leader = world.machines.get(1);
         leader.append("a", 1);

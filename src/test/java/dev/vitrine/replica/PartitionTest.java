@@ -69,7 +69,7 @@ final class PartitionTest {
     }
 
     @Test
-    void whatHappensToAReplicaIsTold() {
+    void changesOfAReplicaAreReported() {
         decide(List.of(1, 2), 1, 1);
         produce((short) 1, 2);
         fetches(2, 2);
@@ -275,7 +275,7 @@ final class PartitionTest {
     }
 
     @Test
-    void followerWithRecordsOfTheFirstEpochIsToldWhereTheLogsPart() {
+    void followerWithRecordsOfTheFirstEpochLearnsWhereTheLogsDiverge() {
         decide(List.of(1, 2), 1, 0);
         produce((short) 1, 1);
         decide(List.of(1, 2), 1, 1);
@@ -285,7 +285,7 @@ final class PartitionTest {
     }
 
     @Test
-    void followerBeforeTheLogsStartIsToldWhereItIs() {
+    void followerBeforeTheLogsStartGetsTheStartOffset() {
         decide(List.of(1), 1, 1);
         produce((short) 1, 3);
         assertThat(partition.deleteRecords(0)).isEqualTo(new Partition.Deletion(Errors.NONE, 0));

@@ -756,7 +756,7 @@ final class TransactionCoordinatorTest {
     }
 
     @Test
-    void aProducerIsToldToAskAgainWhenTheBrokerGetsNoProducerId() {
+    void producerMustRetryWhenTheBrokerGetsNoProducerId() {
         int last = Short.MAX_VALUE - 1;
         useUpEpochs();
         waitingForIds = new ArrayList<>();

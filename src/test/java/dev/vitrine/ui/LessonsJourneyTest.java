@@ -123,7 +123,7 @@ final class LessonsJourneyTest {
     }
 
     @Test
-    void whatIsWrongAroundTheLessonsIsSaidAndTheyAreListedAllTheSame(@TempDir Path folder)
+    void errorsInOtherFilesAreShownAndTheLessonsAreStillListed(@TempDir Path folder)
             throws IOException {
         Files.copy(SHIPPED, folder.resolve("first-record.json"));
         Files.createDirectory(folder.resolve("de"));

@@ -117,7 +117,7 @@ public final class StepsOnStage extends StepAudience {
         List<Shape> shapes = drawing.shapes();
         int veil = 0;
         for (int i = 0; i < shapes.size(); i++) {
-            veil = shapes.get(i) instanceof Shape.Veiled ? i : veil;
+            veil = shapes.get(i) instanceof Shape.Translucent ? i : veil;
         }
         List<Shape> above = shapes.subList(veil, shapes.size());
         return !rings.isEmpty()

@@ -94,7 +94,7 @@ final class SubjectsJourneyTest {
     }
 
     @Test
-    void aMemberIsToldWithItsGroup() {
+    void memberIsShownWithItsGroup() {
         MemberView member =
                 Objects.requireNonNull(open.shown().group("billing")).members().getFirst();
         click("member-" + member.memberId());

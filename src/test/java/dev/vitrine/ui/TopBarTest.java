@@ -202,7 +202,7 @@ class TopBarTest {
 
     @ParameterizedTest
     @CsvSource({"960", "880"})
-    void theWorstIsSaidInTheNarrowestWindow(double width) {
+    void worstProblemIsShownInTheNarrowestWindow(double width) {
         List<String> said =
                 Fx.on(() -> {
                     TopBar bar = bar(FREE_PLAY, ILL, width);

@@ -25,7 +25,7 @@ final class ZoomJourneyTest {
     private static final String REPLICA = "replica-orders-";
 
     @Test
-    void keysAndButtonsZoomAndEachLevelTellsTheSame() {
+    void keysAndButtonsZoomAndEachLevelShowsTheSameState() {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             open.session().create(new Forms.Topic("orders", PARTITIONS, 3, 2));
             Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
@@ -37,24 +37,24 @@ final class ZoomJourneyTest {
             Await.until("rows", () -> levelIs(open, "Rows"));
             open.robot.type(KeyCode.MINUS);
             Await.until("the matrix", () -> levelIs(open, "Matrix"));
-            tellsTheSame(open);
+            showsTheSameState(open);
 
             open.robot.type(KeyCode.EQUALS);
             Await.until("rows from below", () -> levelIs(open, "Rows"));
             open.robot.type(KeyCode.DIGIT0);
             Await.until("as has room", () -> levelIs(open, "Logs · auto"));
-            tellsTheSame(open);
+            showsTheSameState(open);
 
             open.robot.clickOn("#zoom-out");
             Await.until("rows again", () -> levelIs(open, "Rows"));
-            tellsTheSame(open);
+            showsTheSameState(open);
             open.robot.clickOn("#zoom-level");
             Await.until("as has room again", () -> levelIs(open, "Logs · auto"));
         }
     }
 
     /// Both are looked at in one frame: a leader may change at any time.
-    private static void tellsTheSame(OpenWindow open) {
+    private static void showsTheSameState(OpenWindow open) {
         Await.until("nothing travels", () -> !open.window().stage().isMoving());
         Await.until("all leaders, as they are", () -> leaders(open).equals(truth(open)));
     }

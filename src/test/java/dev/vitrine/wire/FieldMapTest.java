@@ -396,7 +396,7 @@ class FieldMapTest {
     }
 
     @Test
-    void whatConsumersTellEachOtherIsReadAsKafkaReadsIt() throws Exception {
+    void consumerProtocolIsDecodedAsKafkaDecodesIt() throws Exception {
         for (int round = 0; round < 40; round++) {
             RandomMessages chance = new RandomMessages(round);
             short version = (short) (round % SUBSCRIPTIONS.length);
@@ -435,7 +435,7 @@ class FieldMapTest {
     }
 
     @Test
-    void whatOthersTellEachOtherStaysBytesAndSoDoesWhatCannotBeRead() {
+    void otherProtocolsAndUnreadableDataStayBytes() {
         RandomMessages chance = new RandomMessages(3);
         byte[] subscription = chance.ofMember(SUBSCRIPTIONS, (short) 1);
         byte[] assignment = chance.ofMember(ASSIGNMENTS, (short) 1);

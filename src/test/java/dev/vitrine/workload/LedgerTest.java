@@ -280,7 +280,7 @@ final class LedgerTest {
     }
 
     @Test
-    void ofMoreSightingsThanAreKeptNothingIsSaid() {
+    void recordsSeenBeyondTheLimitStayPending() {
         List<RecordId> sent = send("app", Ledger.SIGHTINGS_MAX + 1);
         for (int i = 0; i < sent.size(); i++) {
             ledger.seen("orders", 0, 1, Map.of((long) i, sent.get(i)));
@@ -412,7 +412,7 @@ final class LedgerTest {
     }
 
     @Test
-    void valueOfARecordTellsItsId() {
+    void valueOfARecordContainsItsId() {
         RecordId id = new RecordId("till-2", 17);
 
         assertThat(RecordId.of(id.value("", 0))).contains(id);
@@ -429,7 +429,7 @@ final class LedgerTest {
     }
 
     @Test
-    void lostRecordsAreToldByOffsetFromTheFirstOffsetOn() {
+    void lostRecordsAreListedByOffsetFromTheFirstOffsetOn() {
         List<RecordId> sent = send("app", 3);
         sent.reversed().forEach(id -> ledger.acknowledged(id, 0, id.number() - 1));
 
@@ -481,7 +481,7 @@ final class LedgerTest {
     }
 
     @Test
-    void recordIsCommittedWhetherTheHighWatermarkOrTheAcknowledgementIsToldFirst() {
+    void recordIsCommittedWhetherTheHighWatermarkOrTheAcknowledgementComesFirst() {
         List<RecordId> sent = send("app", 3);
         ledger.highWatermark("orders", 0, 1);
         sent.forEach(id -> ledger.acknowledged(id, 0, id.number() - 1));

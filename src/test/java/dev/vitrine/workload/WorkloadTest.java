@@ -15,7 +15,7 @@ class WorkloadTest {
     /// Kafka's producer connects as soon as it is there, on a thread of its own. A client that
     /// connects before it is told of is taken for one from outside.
     @Test
-    void aClientIsToldOfBeforeItConnects() {
+    void clientIsReportedBeforeItConnects() {
         List<Boolean> connects = new ArrayList<>();
         Workload workload =
                 new Workload(
@@ -53,7 +53,7 @@ class WorkloadTest {
     }
 
     @Test
-    void whatCannotStartIsNotToldOfAsIfItRan() {
+    void clientThatCannotStartIsNotReportedAsRunning() {
         List<Event> reported = new ArrayList<>();
         Workload workload =
                 new Workload(() -> "127.0.0.1:1", System::currentTimeMillis, reported::add);

@@ -6,28 +6,28 @@ import org.apache.kafka.common.protocol.ApiKeys;
 ///
 /// @param min the lowest supported version
 /// @param max the highest supported version
-/// @param standing whether it works as in Kafka or is simplified
+/// @param level whether it works as in Kafka or is simplified
 /// @param notes what is simplified; empty when nothing is
 /// @param advertised whether the answer to ApiVersions contains it
 public record ApiSupport(
-        ApiKeys api, short min, short max, Standing standing, String notes, boolean advertised) {
+        ApiKeys api, short min, short max, SupportLevel level, String notes, boolean advertised) {
 
-    public enum Standing {
+    public enum SupportLevel {
         REAL,
         SIMPLIFIED
     }
 
     public static ApiSupport real(ApiKeys api, int min, int max) {
-        return new ApiSupport(api, (short) min, (short) max, Standing.REAL, "", true);
+        return new ApiSupport(api, (short) min, (short) max, SupportLevel.REAL, "", true);
     }
 
     public static ApiSupport simplified(ApiKeys api, int min, int max, String notes) {
-        return new ApiSupport(api, (short) min, (short) max, Standing.SIMPLIFIED, notes, true);
+        return new ApiSupport(api, (short) min, (short) max, SupportLevel.SIMPLIFIED, notes, true);
     }
 
     /// The same, but left out of the answer to ApiVersions.
     ApiSupport unadvertised() {
-        return new ApiSupport(api, min, max, standing, notes, false);
+        return new ApiSupport(api, min, max, level, notes, false);
     }
 
     /// Whether requests of that version are supported.

@@ -29,12 +29,12 @@ public final class ExpressionEvaluator {
 
     /// Whether a condition is true. An unknown value counts as false.
     public boolean holds(Expression condition) {
-        return value(condition) instanceof Value.Truth(boolean isTrue) && isTrue;
+        return value(condition) instanceof Value.Bool(boolean isTrue) && isTrue;
     }
 
     /// Whether a condition is false. An unknown value does not count.
     public boolean isFalse(Expression condition) {
-        return value(condition) instanceof Value.Truth(boolean isTrue) && !isTrue;
+        return value(condition) instanceof Value.Bool(boolean isTrue) && !isTrue;
     }
 
     public Value value(Expression expression) {
@@ -52,7 +52,7 @@ public final class ExpressionEvaluator {
             case Expression.Comparison(Expression left, Operator operator, Expression right) ->
                     compare(value(left), operator, value(right));
             case Expression.Not(Expression what) ->
-                    value(what) instanceof Value.Truth(boolean isTrue)
+                    value(what) instanceof Value.Bool(boolean isTrue)
                             ? Value.of(!isTrue)
                             : Value.UNKNOWN;
             case Expression.And(List<Expression> all) -> unlessOneIs(false, all);
@@ -66,10 +66,10 @@ public final class ExpressionEvaluator {
         boolean known = true;
         for (Expression each : parts) {
             Value value = value(each);
-            if (value instanceof Value.Truth(boolean isTrue) && isTrue == decisive) {
+            if (value instanceof Value.Bool(boolean isTrue) && isTrue == decisive) {
                 return Value.of(decisive);
             }
-            known &= value instanceof Value.Truth;
+            known &= value instanceof Value.Bool;
         }
         return known ? Value.of(!decisive) : Value.UNKNOWN;
     }

@@ -48,7 +48,7 @@ public final class TextWithValues {
                             : numbers.stream()
                                     .map(String::valueOf)
                                     .collect(Collectors.joining(", "));
-            case Value.Truth truth -> truth.toString();
+            case Value.Bool bool -> bool.toString();
             case Value.Unknown() -> UNKNOWN;
         };
     }

@@ -42,7 +42,7 @@ public sealed interface Value {
         }
     }
 
-    record Truth(boolean isTrue) implements Value {
+    record Bool(boolean isTrue) implements Value {
         @Override
         public String toString() {
             return Boolean.toString(isTrue);
@@ -68,6 +68,6 @@ public sealed interface Value {
     }
 
     static Value of(boolean value) {
-        return new Truth(value);
+        return new Bool(value);
     }
 }

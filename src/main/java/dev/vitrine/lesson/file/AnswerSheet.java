@@ -41,7 +41,7 @@ public record AnswerSheet(String name, List<Entry> answers) {
                             new Kind.Whole(1, Integer.MAX_VALUE),
                             "The number of the chosen answer or broker, the same in all"
                                     + " languages."),
-                    ObjectSchema.required("right", new Kind.Truth(), "Whether that was right."));
+                    ObjectSchema.required("right", new Kind.Bool(), "Whether that was right."));
 
     private static final ObjectSchema SHEET =
             ObjectSchema.object(

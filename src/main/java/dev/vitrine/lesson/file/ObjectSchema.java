@@ -4,6 +4,7 @@ import dev.vitrine.lesson.Expectation.When;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Bool;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Expressed;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Items;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Names;
@@ -14,7 +15,6 @@ import dev.vitrine.lesson.file.ObjectSchema.Kind.Prose;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Scalar;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Settings;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Text;
-import dev.vitrine.lesson.file.ObjectSchema.Kind.Truth;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
@@ -63,7 +63,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
         @SuppressWarnings("AvoidCommonTypeNames") // JSON Schema's name for the type.
         record Number(double max) implements Kind {}
 
-        record Truth() implements Kind {}
+        record Bool() implements Kind {}
 
         /// The value of a Kafka setting: a text, a number, true or false.
         record Scalar() implements Kind {}
@@ -127,7 +127,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                     required("topic", new Text(), "The topic to which the producer sends."),
                     field(
                             "unknownTopic",
-                            new Truth(),
+                            new Bool(),
                             "The topic does not exist yet. Kafka creates it for the first record,"
                                     + " if auto.create.topics.enable is true."),
                     field(
@@ -142,7 +142,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                                     + " answer. Default: all."),
                     field(
                             "idempotence",
-                            new Truth(),
+                            new Bool(),
                             "Whether brokers detect records that are sent twice. Default: true with"
                                     + " acks=all, otherwise false."),
                     field("key", new Text(), "One key for all records of the producer."),
@@ -210,7 +210,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                                     + " stops with an error."),
                     field(
                             "skipsFailures",
-                            new Truth(),
+                            new Bool(),
                             "The consumer does not stop at records that it cannot process. It skips"
                                     + " them."),
                     field(
@@ -269,7 +269,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                     field("topic", new Text(), "Changes a setting of this topic."),
                     field("broker", new Whole(1, BROKERS_MAX), "Changes a setting of this broker."),
                     field("group", new Text(), "Changes a setting of this consumer group."),
-                    field("allBrokers", new Truth(), "Changes a setting of all brokers."),
+                    field("allBrokers", new Bool(), "Changes a setting of all brokers."),
                     required("setting", new Text(), "The setting's name in Kafka."),
                     field(
                             "value",
@@ -309,7 +309,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                     required("partition", new Text(), "The partition, such as orders-0."),
                     field(
                             "unclean",
-                            new Truth(),
+                            new Bool(),
                             "Whether a replica that is not in sync may become leader, which can"
                                 + " lose records. Without it the preferred leader is elected."));
 
@@ -338,7 +338,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                     "an action",
                     field(
                             "unawaited",
-                            new Truth(),
+                            new Bool(),
                             "The lesson continues at once and repeats the request until the cluster"
                                     + " answers. Only for administrative actions, such as"
                                     + " createTopic."),
@@ -575,12 +575,12 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                             "One thing that the student can try before continuing."),
                     field(
                             "running",
-                            new Truth(),
+                            new Bool(),
                             "Whether the cluster continues while the step waits for the student."
                                     + " Default: false."),
                     field(
                             "varies",
-                            new Truth(),
+                            new Bool(),
                             "Whether the stage after the step differs from run to run, for example"
                                 + " because a producer keeps sending. Then play --compare checks"
                                 + " only the texts. Default: false."),

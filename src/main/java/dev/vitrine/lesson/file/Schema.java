@@ -105,7 +105,7 @@ public final class Schema {
                     value.put("type", "integer").put("minimum", min).put("maximum", max);
             case Kind.Number(double max) ->
                     value.put("type", "number").put("minimum", 0).put("maximum", max);
-            case Kind.Truth() -> value.put("type", "boolean");
+            case Kind.Bool() -> value.put("type", "boolean");
             case Kind.Scalar() -> scalar(value);
             case Kind.Settings() -> {
                 value.put("type", "object");

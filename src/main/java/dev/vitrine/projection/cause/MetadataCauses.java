@@ -83,7 +83,7 @@ final class MetadataCauses implements Copyable {
                             Kind.FENCING,
                             new Subject.OfNode(c.broker()),
                             "broker " + c.broker() + " is unregistered");
-                    leadsToWhatAwaitsIt(c.broker());
+                    linkWaitingChanges(c.broker());
                 }
                 case Event.TopicCreated c -> {
                     settings.topicCreated(c);
@@ -197,11 +197,11 @@ final class MetadataCauses implements Copyable {
                 why,
                 cause);
         changes.effect(new ChangeEffect.BrokerFenced(broker, why));
-        leadsToWhatAwaitsIt(broker);
+        linkWaitingChanges(broker);
     }
 
     /// Makes the newest change the cause of the changes of partitions that came before it.
-    private void leadsToWhatAwaitsIt(int broker) {
+    private void linkWaitingChanges(int broker) {
         long seq = changes.nextSeq() - 1;
         for (long each : awaitFencing.getOrDefault(broker, List.of())) {
             changes.causedBy(each, seq);

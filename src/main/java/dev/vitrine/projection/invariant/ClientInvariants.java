@@ -47,7 +47,7 @@ final class ClientInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             if (event instanceof Event.GroupChanged e
                     && isConsistent(GroupStep.of(e), e.assignor())) {
                 changed(e);
@@ -120,7 +120,7 @@ final class ClientInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             switch (event) {
                 case Event.GroupDeleted e ->
                         committed.keySet().removeIf(key -> key.group.equals(e.group()));
@@ -213,7 +213,7 @@ final class ClientInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             for (Durability.Broken broken : durability.broken()) {
                 exempt(
                         broken.atMs(),
@@ -284,7 +284,7 @@ final class ClientInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             if (event instanceof Event.ProducerProgressed e) {
                 require(
                         e.sent() == e.acknowledged() + e.failed() + e.pending(),

@@ -69,7 +69,7 @@ final class Durability implements Copyable {
         this.settings = settings;
     }
 
-    void see(Event event) {
+    void accept(Event event) {
         broken.clear();
         switch (event) {
             case Event.PartitionChanged e -> changed(e);

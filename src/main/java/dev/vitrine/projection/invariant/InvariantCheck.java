@@ -30,7 +30,7 @@ abstract class InvariantCheck implements Copyable {
         this.says = says;
     }
 
-    abstract void see(Event event);
+    abstract void accept(Event event);
 
     /// While events do not come in the order in which they happened nothing is checked by them.
     final void checks(boolean now) {

@@ -34,12 +34,12 @@ public final class InvariantsFold implements Copyable {
         if (event instanceof Event.RequestReceived || event instanceof Event.ResponseSent) {
             return;
         }
-        identities.see(event);
-        durability.see(event);
-        disks.see(event);
-        logs.see(event);
+        identities.accept(event);
+        durability.accept(event);
+        disks.accept(event);
+        logs.accept(event);
         for (InvariantCheck check : rules) {
-            check.see(event);
+            check.accept(event);
         }
         changed = true;
     }

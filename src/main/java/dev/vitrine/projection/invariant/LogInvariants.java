@@ -99,7 +99,7 @@ final class LogInvariants {
             return there == null ? null : there.byNode.get(node);
         }
 
-        void see(Event event) {
+        void accept(Event event) {
             switch (event) {
                 case Event.NodeStarted e ->
                         places.values()
@@ -188,7 +188,7 @@ final class LogInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             if (event instanceof Event.HighWatermarkMoved e) {
                 Copies there = logs.find(e.node(), e.topic(), e.partition());
                 Copy copy = there == null ? null : there.byNode.get(e.node());

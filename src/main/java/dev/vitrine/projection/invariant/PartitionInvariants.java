@@ -35,7 +35,7 @@ final class PartitionInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             switch (event) {
                 case Event.PartitionChanged e ->
                         leads(e, e.topic(), e.partition(), e.leaderEpoch(), e.leader());
@@ -101,7 +101,7 @@ final class PartitionInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             if (!disks.promises()) {
                 seen.clear();
                 brokers.clear();

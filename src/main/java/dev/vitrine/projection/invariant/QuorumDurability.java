@@ -22,7 +22,7 @@ final class QuorumDurability implements Copyable {
     private int forgetful = -1;
     private boolean lost;
 
-    void see(Event event) {
+    void accept(Event event) {
         switch (event) {
             case Event.NodeStarted e -> {
                 if (e.controller()) {

@@ -38,7 +38,7 @@ final class QuorumInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             if (event instanceof Event.ControllerActivated e) {
                 if (!disks.promises()) {
                     byEpoch.clear();
@@ -76,7 +76,7 @@ final class QuorumInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             switch (event) {
                 case Event.NodeStarted e -> last.remove(e.node());
                 case Event.FaultInjected e -> {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class TopicIdentities implements Copyable {
     private final Map<Integer, Map<String, String>> ids = new TreeMap<>();
 
-    void see(Event event) {
+    void accept(Event event) {
         switch (event) {
             case Event.TopicCreated e ->
                     ids.computeIfAbsent(e.node(), _ -> new TreeMap<>())

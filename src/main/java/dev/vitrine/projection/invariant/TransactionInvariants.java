@@ -37,7 +37,7 @@ final class TransactionInvariants {
         }
 
         @Override
-        void see(Event event) {
+        void accept(Event event) {
             switch (event) {
                 case Event.TransactionChanged e -> {
                     if (e.state().isPrepared()) {

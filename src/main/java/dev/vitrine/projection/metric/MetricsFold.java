@@ -18,7 +18,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Controller;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.TopicsFold;
@@ -78,7 +78,7 @@ public final class MetricsFold implements Copyable {
     private boolean hasNewSettings;
 
     /// Whether partitions changed since [#note].
-    private boolean hasNews;
+    private boolean hasChanges;
 
     /// Of all topics, as Kafka's metrics count them.
     private Counts counts = Counts.NONE;
@@ -118,7 +118,7 @@ public final class MetricsFold implements Copyable {
             case Event.MetadataApplied _ -> {
                 recount |= hasNewSettings;
                 hasNewSettings = false;
-                if (hasNews) {
+                if (hasChanges) {
                     note(controller, nowMs);
                 }
             }
@@ -159,7 +159,7 @@ public final class MetricsFold implements Copyable {
         boolean hadEvents =
                 seconds.pass(
                         nowMs,
-                        new PerSecondMetricsFold.Standing(
+                        new PerSecondMetricsFold.Gauges(
                                 ofUsers.underReplicated,
                                 ofUsers.offline,
                                 ofUsers.inSync,
@@ -171,7 +171,7 @@ public final class MetricsFold implements Copyable {
 
     /// Takes note of the values, and of what changed them.
     private void note(Controller controller, long nowMs) {
-        hasNews = false;
+        hasChanges = false;
         count();
         for (Valued each : values(controller, nowMs)) {
             Double was = before.put(each.name, each.value);
@@ -189,7 +189,7 @@ public final class MetricsFold implements Copyable {
         }
         partitions.put(id, now);
         recount = true;
-        hasNews = true;
+        hasChanges = true;
         if (known == null) {
             return;
         }
@@ -284,7 +284,7 @@ public final class MetricsFold implements Copyable {
             String says,
             double value,
             String unit,
-            Tone tone,
+            Severity severity,
             long change) {
         Metric metric(Map<String, Long> changedBy) {
             return new Metric(
@@ -293,7 +293,7 @@ public final class MetricsFold implements Copyable {
                     says,
                     value,
                     unit,
-                    tone,
+                    severity,
                     changedBy.getOrDefault(name, ClusterChange.UNKNOWN));
         }
     }
@@ -311,7 +311,7 @@ public final class MetricsFold implements Copyable {
                 "partitions with a replica that is not in sync, on all brokers" + INTERNAL,
                 counts.underReplicated,
                 "",
-                tone(counts.underReplicated, Tone.WARNING),
+                severity(counts.underReplicated, Severity.WARNING),
                 metadata);
         add(
                 strip,
@@ -321,7 +321,7 @@ public final class MetricsFold implements Copyable {
                         + INTERNAL,
                 counts.underMinIsr,
                 "",
-                tone(counts.underMinIsr, Tone.BAD),
+                severity(counts.underMinIsr, Severity.BAD),
                 metadata);
         add(
                 strip,
@@ -330,7 +330,7 @@ public final class MetricsFold implements Copyable {
                 "partitions without a leader" + INTERNAL,
                 counts.offline,
                 "",
-                tone(counts.offline, Tone.BAD),
+                severity(counts.offline, Severity.BAD),
                 metadata);
         add(
                 strip,
@@ -340,7 +340,9 @@ public final class MetricsFold implements Copyable {
                 controller.isKnown() ? 1 : 0,
                 "",
                 // A cluster that starts misses nobody yet.
-                controller.isKnown() || elected == ClusterChange.UNKNOWN ? Tone.PLAIN : Tone.BAD,
+                controller.isKnown() || elected == ClusterChange.UNKNOWN
+                        ? Severity.PLAIN
+                        : Severity.BAD,
                 elected);
         rates(strip, nowMs);
         add(
@@ -350,7 +352,7 @@ public final class MetricsFold implements Copyable {
                 "partitions whose leader is not the preferred one" + INTERNAL,
                 counts.imbalanced,
                 "",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 metadata);
         flow(strip, last);
         lag(strip);
@@ -365,7 +367,7 @@ public final class MetricsFold implements Copyable {
                 "partitions that lost an in-sync replica " + LAST_MINUTE,
                 perSecond(shrinks, nowMs),
                 "/s",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 causes.newest(Newest.IN_SYNC_SET_SHRUNK));
         add(
                 strip,
@@ -374,7 +376,7 @@ public final class MetricsFold implements Copyable {
                 "partitions that gained an in-sync replica " + LAST_MINUTE,
                 perSecond(expands, nowMs),
                 "/s",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 causes.newest(Newest.IN_SYNC_SET_GREW));
         add(
                 strip,
@@ -383,7 +385,7 @@ public final class MetricsFold implements Copyable {
                 "partitions that got another leader " + LAST_MINUTE,
                 perSecond(elections, nowMs),
                 "/s",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 causes.newest(Newest.PARTITION_LEADER));
         double uncleanly = perSecond(unclean, nowMs);
         add(
@@ -393,7 +395,7 @@ public final class MetricsFold implements Copyable {
                 "unclean leader elections " + LAST_MINUTE,
                 uncleanly,
                 "/s",
-                uncleanly > 0 ? Tone.BAD : Tone.PLAIN,
+                uncleanly > 0 ? Severity.BAD : Severity.PLAIN,
                 causes.newest(Newest.UNCLEAN_PARTITION_LEADER));
     }
 
@@ -405,7 +407,7 @@ public final class MetricsFold implements Copyable {
                 "records appended on leaders " + LAST_SECOND + ", without internal topics",
                 last == null ? Metric.UNKNOWN : last.recordsIn(),
                 "/s",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 ClusterChange.UNKNOWN);
         add(
                 strip,
@@ -414,7 +416,7 @@ public final class MetricsFold implements Copyable {
                 "bytes appended on leaders " + LAST_SECOND + ", without internal topics",
                 last == null ? Metric.UNKNOWN : last.bytesIn(),
                 "B/s",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 ClusterChange.UNKNOWN);
         add(
                 strip,
@@ -423,7 +425,7 @@ public final class MetricsFold implements Copyable {
                 "bytes of the records that clients fetched " + LAST_SECOND,
                 last == null ? Metric.UNKNOWN : last.bytesOut(),
                 "B/s",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 ClusterChange.UNKNOWN);
         add(
                 strip,
@@ -432,7 +434,7 @@ public final class MetricsFold implements Copyable {
                 "requests of clients, of all kinds, " + LAST_SECOND,
                 last == null ? Metric.UNKNOWN : requestsPerSecond,
                 "/s",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 ClusterChange.UNKNOWN);
         add(
                 strip,
@@ -441,7 +443,7 @@ public final class MetricsFold implements Copyable {
                 "time to answer a Produce request, 99th percentile " + LAST_SECOND,
                 last == null ? Metric.UNKNOWN : last.produce().p99(),
                 "ms",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 ClusterChange.UNKNOWN);
         add(
                 strip,
@@ -452,7 +454,7 @@ public final class MetricsFold implements Copyable {
                         + LAST_SECOND,
                 last == null ? Metric.UNKNOWN : last.fetch().p99(),
                 "ms",
-                Tone.PLAIN,
+                Severity.PLAIN,
                 ClusterChange.UNKNOWN);
     }
 
@@ -471,7 +473,7 @@ public final class MetricsFold implements Copyable {
                     "the largest lag of group " + group.name() + " in one partition",
                     (double) most,
                     "",
-                    Tone.PLAIN,
+                    Severity.PLAIN,
                     causes.newest(new ChangeKey.GroupChanged(group.name())));
         }
     }
@@ -483,12 +485,12 @@ public final class MetricsFold implements Copyable {
             String says,
             double value,
             String unit,
-            Tone tone,
+            Severity severity,
             long change) {
-        strip.add(new Valued(name, mbean.formatted(name), says, value, unit, tone, change));
+        strip.add(new Valued(name, mbean.formatted(name), says, value, unit, severity, change));
     }
 
-    private static Tone tone(int count, Tone otherwise) {
-        return count == 0 ? Tone.PLAIN : otherwise;
+    private static Severity severity(int count, Severity otherwise) {
+        return count == 0 ? Severity.PLAIN : otherwise;
     }
 }

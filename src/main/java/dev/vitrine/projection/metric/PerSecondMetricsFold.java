@@ -56,7 +56,7 @@ final class PerSecondMetricsFold implements Copyable {
     }
 
     /// How things stand now.
-    record Standing(
+    record Gauges(
             int underReplicated, int offline, int inSync, int replicas, List<GroupView> groups) {}
 
     void appended(Event.RecordsAppended event) {
@@ -101,7 +101,7 @@ final class PerSecondMetricsFold implements Copyable {
     /// Ends the seconds that are over. Those without an event are seconds, too.
     ///
     /// @return whether anything happened in the last of them
-    boolean pass(long nowMs, Standing standing) {
+    boolean pass(long nowMs, Gauges gauges) {
         if (endMs == 0) {
             endMs = nowMs / SECOND_MS * SECOND_MS + SECOND_MS;
             return false;
@@ -109,7 +109,7 @@ final class PerSecondMetricsFold implements Copyable {
         boolean isOne = nowMs < endMs + SECOND_MS;
         long skipTo = nowMs - (long) SnapshotLimits.SECONDS_MAX * SECOND_MS;
         while (nowMs >= endMs) {
-            Second done = view(standing);
+            Second done = view(gauges);
             seconds.add(done);
             extendSpan(done);
             second.clear();
@@ -147,7 +147,7 @@ final class PerSecondMetricsFold implements Copyable {
             Sums sums,
             LatencyCounts produce,
             LatencyCounts fetch,
-            Second standing) {
+            Second last) {
         return new Second(
                 startMs,
                 millis,
@@ -157,16 +157,16 @@ final class PerSecondMetricsFold implements Copyable {
                 sums.bytesOut,
                 produce.view(),
                 fetch.view(),
-                standing.underReplicated(),
-                standing.offline(),
-                standing.inSync(),
-                standing.replicas(),
-                standing.lag());
+                last.underReplicated(),
+                last.offline(),
+                last.inSync(),
+                last.replicas(),
+                last.lag());
     }
 
-    private Second view(Standing standing) {
+    private Second view(Gauges gauges) {
         Map<String, Long> lag = new TreeMap<>();
-        for (GroupView group : standing.groups) {
+        for (GroupView group : gauges.groups) {
             if (lag.size() < SnapshotLimits.CHARTED_GROUPS_MAX) {
                 lag.put(group.name(), group.totalLag());
             }
@@ -180,10 +180,10 @@ final class PerSecondMetricsFold implements Copyable {
                 second.bytesOut,
                 produce.view(),
                 fetch.view(),
-                standing.underReplicated,
-                standing.offline,
-                standing.inSync,
-                standing.replicas,
+                gauges.underReplicated,
+                gauges.offline,
+                gauges.inSync,
+                gauges.replicas,
                 Collections.unmodifiableMap(lag));
     }
 

@@ -1,7 +1,7 @@
 package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import java.util.List;
 
@@ -9,8 +9,8 @@ import java.util.List;
 public final class ActivityLog implements Copyable {
     private final RingBuffer<ActivityLine> lines = new RingBuffer<>(SnapshotLimits.ACTIVITY_MAX);
 
-    public void emit(long atMs, Tone tone, Subject about, String words) {
-        lines.add(new ActivityLine(lines.nextSeq(), atMs, tone, words, about));
+    public void emit(long atMs, Severity severity, Subject about, String words) {
+        lines.add(new ActivityLine(lines.nextSeq(), atMs, severity, words, about));
     }
 
     public List<ActivityLine> lines() {

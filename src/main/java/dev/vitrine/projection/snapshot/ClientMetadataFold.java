@@ -24,7 +24,7 @@ public final class ClientMetadataFold implements Copyable {
 
     private final TopicsFold topics;
     private final GroupsFold groups;
-    private final Map<String, Mind> minds = new TreeMap<>();
+    private final Map<String, CachedView> cachedViews = new TreeMap<>();
     private @Nullable List<ClientMetadata> view = List.of();
 
     public ClientMetadataFold(TopicsFold topics, GroupsFold groups) {
@@ -33,39 +33,40 @@ public final class ClientMetadataFold implements Copyable {
     }
 
     public void started(Event.ClientStarted event) {
-        if (minds.size() < SnapshotLimits.CLIENTS_MAX || minds.containsKey(event.client())) {
+        if (cachedViews.size() < SnapshotLimits.CLIENTS_MAX
+                || cachedViews.containsKey(event.client())) {
             boolean reads = event.kind() == Event.ClientKind.CONSUMER;
-            minds.put(event.client(), new Mind(event.client(), event.group(), reads));
+            cachedViews.put(event.client(), new CachedView(event.client(), event.group(), reads));
             view = null;
         }
     }
 
     /// Who is gone believes nothing.
     public void stopped(String client) {
-        if (minds.remove(client) != null) {
+        if (cachedViews.remove(client) != null) {
             view = null;
         }
     }
 
-    public void told(Event.ClientBelieved event) {
-        Mind mind = minds.get(event.client());
-        if (mind != null) {
-            mind.told(event);
-            mind.compareAll(event.atMs());
+    public void onClientBelieved(Event.ClientBelieved event) {
+        CachedView cached = cachedViews.get(event.client());
+        if (cached != null) {
+            cached.onClientBelieved(event);
+            cached.compareAll(event.atMs());
             view = null;
         }
     }
 
-    public void leaderTold(TopicPartition id, long atMs) {
-        for (Mind mind : minds.values()) {
-            mind.compareLeader(id, atMs);
+    public void onLeaderChanged(TopicPartition id, long atMs) {
+        for (CachedView cached : cachedViews.values()) {
+            cached.compareLeader(id, atMs);
         }
     }
 
-    public void groupTold(String group, long atMs) {
-        for (Mind mind : minds.values()) {
-            if (mind.group.equals(group)) {
-                mind.compareAssignment(atMs);
+    public void onGroupChanged(String group, long atMs) {
+        for (CachedView cached : cachedViews.values()) {
+            if (cached.group.equals(group)) {
+                cached.compareAssignment(atMs);
             }
         }
     }
@@ -73,14 +74,18 @@ public final class ClientMetadataFold implements Copyable {
     public List<ClientMetadata> view() {
         List<ClientMetadata> known = view;
         if (known == null) {
-            known = minds.values().stream().filter(mind -> mind.hasTold).map(Mind::view).toList();
+            known =
+                    cachedViews.values().stream()
+                            .filter(cached -> cached.hasReported)
+                            .map(CachedView::view)
+                            .toList();
             view = known;
         }
         return known;
     }
 
     /// What one client goes by, and where that is wrong.
-    private final class Mind implements Copyable {
+    private final class CachedView implements Copyable {
         final String client;
         final String group;
 
@@ -93,18 +98,18 @@ public final class ClientMetadataFold implements Copyable {
         List<TopicPartition> assignment = List.of();
         String memberId = "";
         int generation = -1;
-        boolean hasTold;
+        boolean hasReported;
         @Nullable ClientMetadata its;
 
-        Mind(String client, String group, boolean reads) {
+        CachedView(String client, String group, boolean reads) {
             this.client = client;
             this.group = group;
             this.reads = reads;
         }
 
-        void told(Event.ClientBelieved event) {
+        void onClientBelieved(Event.ClientBelieved event) {
             its = null;
-            hasTold = true;
+            hasReported = true;
             leaders.clear();
             event.leaders()
                     .forEach((topic, nodes) -> {
@@ -157,7 +162,7 @@ public final class ClientMetadataFold implements Copyable {
         private static final String OF_ASSIGNMENT = "assignment";
 
         void compareAssignment(long atMs) {
-            if (group.isEmpty() || !hasTold || !groups.knows(group)) {
+            if (group.isEmpty() || !hasReported || !groups.knows(group)) {
                 return;
             }
             MemberView member = groups.member(group, memberId);

@@ -7,7 +7,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,7 @@ public final class ClientsFold implements Copyable {
     /// when it goes on, and says nothing about who is here.
     private final LinkedHashSet<Wire> leftBehind = new LinkedHashSet<>();
 
-    private boolean overflowTold;
+    private boolean overflowReported;
     private long nextForgetMs;
 
     public ClientsFold(ActivityLog activity) {
@@ -83,7 +83,7 @@ public final class ClientsFold implements Copyable {
         String kind = client.produces ? "producer " : "consumer ";
         activity.emit(
                 event.atMs(),
-                Tone.GOOD,
+                Severity.GOOD,
                 new Subject.OfClient(event.client()),
                 kind + event.client() + " starts on " + String.join(", ", event.topics()));
     }
@@ -101,7 +101,7 @@ public final class ClientsFold implements Copyable {
                         : "";
         activity.emit(
                 event.atMs(),
-                Tone.WARNING,
+                Severity.WARNING,
                 new Subject.OfClient(event.client()),
                 event.client() + " stopped" + (client.gone.isEmpty() ? "" : ": " + client.gone));
     }
@@ -119,7 +119,7 @@ public final class ClientsFold implements Copyable {
         }
         activity.emit(
                 event.atMs(),
-                Tone.PLAIN,
+                Severity.PLAIN,
                 new Subject.OfClient(event.client()),
                 "broker "
                         + event.node()
@@ -205,13 +205,13 @@ public final class ClientsFold implements Copyable {
 
     public void disconnected(int node, long connection, long atMs) {
         leftBehind.remove(new Wire(node, connection));
-        Client client = unplugged(node, connection);
+        Client client = removeConnection(node, connection);
         if (client != null && client.isDisconnected()) {
             client.goneAtMs = atMs;
             client.gone = "left";
             activity.emit(
                     atMs,
-                    Tone.PLAIN,
+                    Severity.PLAIN,
                     new Subject.OfClient(client.name),
                     "outside client " + client.name + " left");
         }
@@ -220,7 +220,7 @@ public final class ClientsFold implements Copyable {
     /// Takes a connection from the client that had it.
     ///
     /// @return null when nobody is known to have had it
-    private @Nullable Client unplugged(int node, long connection) {
+    private @Nullable Client removeConnection(int node, long connection) {
         String name = connections.remove(new Wire(node, connection));
         Client client = name == null ? null : clients.get(name);
         if (client != null) {
@@ -248,7 +248,7 @@ public final class ClientsFold implements Copyable {
             leftBehind.removeFirst();
         }
         leftBehind.add(wire);
-        unplugged(event.node(), event.connection());
+        removeConnection(event.node(), event.connection());
         Client client = clients.containsKey(name) ? clients.get(name) : seen(name, event.atMs());
         if (client == null || client.inApp) {
             // The lesson's clients have the cluster's time: one that hangs up is stopped.
@@ -267,7 +267,7 @@ public final class ClientsFold implements Copyable {
     private void emitGaveUp(long atMs, String name, String node, String when) {
         activity.emit(
                 atMs,
-                Tone.WARNING,
+                Severity.WARNING,
                 new Subject.OfClient(name),
                 name + " gave up waiting for " + node + when);
     }
@@ -316,7 +316,7 @@ public final class ClientsFold implements Copyable {
     }
 
     /// Members name the client; so a client from outside is known to be in a group.
-    public void groupTold(String group, List<Event.GroupMember> members) {
+    public void onGroupChanged(String group, List<Event.GroupMember> members) {
         for (Event.GroupMember member : members) {
             Client client = clients.get(member.clientId());
             if (client != null && !client.inApp) {
@@ -341,11 +341,11 @@ public final class ClientsFold implements Copyable {
             return known;
         }
         if (clients.size() >= SnapshotLimits.CLIENTS_MAX) {
-            if (!overflowTold) {
-                overflowTold = true;
+            if (!overflowReported) {
+                overflowReported = true;
                 activity.emit(
                         atMs,
-                        Tone.WARNING,
+                        Severity.WARNING,
                         new Subject.OfCluster(),
                         "more than "
                                 + SnapshotLimits.CLIENTS_MAX
@@ -361,7 +361,10 @@ public final class ClientsFold implements Copyable {
 
     private void emitJoined(String name, long atMs) {
         activity.emit(
-                atMs, Tone.GOOD, new Subject.OfClient(name), "outside client " + name + " joined");
+                atMs,
+                Severity.GOOD,
+                new Subject.OfClient(name),
+                "outside client " + name + " joined");
     }
 
     /// Forgets who is long gone.

@@ -2,7 +2,7 @@ package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultSyntaxException;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +45,8 @@ public record FaultText(IntFunction<String> names) {
     }
 
     /// A repair is good news.
-    Tone tone(Fault fault) {
-        return fault.description(names).isRepair() ? Tone.GOOD : Tone.WARNING;
+    Severity severity(Fault fault) {
+        return fault.description(names).isRepair() ? Severity.GOOD : Severity.WARNING;
     }
 
     /// A sentence without its capital letter and full stop.

@@ -90,9 +90,9 @@ public final class GroupHistoryFold implements Copyable {
     void joined(Event.GroupMemberJoined event, boolean ofApp) {
         view = null;
         if (ofApp) {
-            ownership.speaks(event.memberId());
+            ownership.expectReports(event.memberId());
         }
-        comesBack(event.instanceId(), event.atMs());
+        replaceStaticMember(event.instanceId(), event.atMs());
         remember(
                 new MemberPast(
                         event.memberId(),
@@ -106,7 +106,7 @@ public final class GroupHistoryFold implements Copyable {
     }
 
     /// A static member that was started again is another member, and its former self is none.
-    private void comesBack(String instanceId, long atMs) {
+    private void replaceStaticMember(String instanceId, long atMs) {
         if (!instanceId.isEmpty()) {
             for (MemberPast member : List.copyOf(members.values())) {
                 if (member.isHere() && member.instanceId().equals(instanceId)) {
@@ -174,7 +174,7 @@ public final class GroupHistoryFold implements Copyable {
 
     void changed(Event.GroupChanged event) {
         view = null;
-        meet(event);
+        syncMembers(event);
         GroupStep step = GroupStep.of(event);
         if (step.protocol() != protocol) {
             protocol = step.protocol();
@@ -200,7 +200,7 @@ public final class GroupHistoryFold implements Copyable {
             ownership.takeFromAllBut(owners, id -> false);
             owners.forEach(ownership::isOf);
         }
-        ownership.areMembers(assignments.keySet());
+        ownership.retainMembers(assignments.keySet());
         if (event.members().isEmpty()) {
             ownership.forgetAll(event.atMs());
         }
@@ -214,7 +214,7 @@ public final class GroupHistoryFold implements Copyable {
 
     /// Members that were there before anybody told that they joined, and those that are not any
     /// more, though nobody told that either: another coordinator loaded the group.
-    private void meet(Event.GroupChanged event) {
+    private void syncMembers(Event.GroupChanged event) {
         TreeSet<String> gone = new TreeSet<>(members.keySet());
         for (Event.GroupMember member : event.members()) {
             gone.remove(member.memberId());
@@ -246,7 +246,7 @@ public final class GroupHistoryFold implements Copyable {
             for (String memberId : assignments.keySet()) {
                 for (TopicPartition id : ownership.of(memberId)) {
                     if (!owners.containsKey(id)) {
-                        ownership.isToGiveUp(id);
+                        ownership.markRevoking(id);
                     }
                 }
             }
@@ -257,7 +257,7 @@ public final class GroupHistoryFold implements Copyable {
                         !allJoined
                                 && !owners.containsKey(id)
                                 && assignments.containsKey(ownership.owner(id))
-                                && ownership.isToGiveUp(id, ownership.owner(id)));
+                                && ownership.markRevoking(id, ownership.owner(id)));
         owners.forEach(ownership::isOf);
         if (settled) {
             ownership.readsOnly(id -> false, event.atMs());
@@ -339,7 +339,7 @@ public final class GroupHistoryFold implements Copyable {
 
     void rebalanced(Event.ConsumerRebalanced event) {
         view = null;
-        isCalled(event.memberId(), event.client());
+        setClientId(event.memberId(), event.client());
         String memberId = memberOf(event.client(), event.memberId());
         List<TopicPartition> ids = ids(event.partitions());
         switch (event.step()) {
@@ -364,7 +364,7 @@ public final class GroupHistoryFold implements Copyable {
     }
 
     /// A client that took a static member's place goes by the former one's name in its group.
-    private void isCalled(String memberId, String client) {
+    private void setClientId(String memberId, String client) {
         MemberPast member = members.get(memberId);
         if (member != null && !member.clientId().equals(client)) {
             members.put(
@@ -403,7 +403,7 @@ public final class GroupHistoryFold implements Copyable {
                 if (!rebalancing && joinedSettled.size() < GroupHistory.MEMBERS_MAX) {
                     joinedSettled.add(event.clientId());
                 }
-                joinsAnew(event.clientId(), event.atMs());
+                rejoined(event.clientId(), event.atMs());
             }
             case SYNC_GROUP -> {
                 if (joinedSettled.remove(event.clientId())) {
@@ -444,12 +444,12 @@ public final class GroupHistoryFold implements Copyable {
     /// A member that joins again has given up the partitions that it had to give up. Not so if it
     /// has missed its assignment, which only a consumer of a lesson shows: it still reports them as
     /// its own.
-    private void joinsAnew(String client, long atMs) {
+    private void rejoined(String client, long atMs) {
         String memberId = memberOf(client, "");
         List<TopicPartition> kept = new ArrayList<>(ownership.of(memberId));
         if (protocol == GroupProtocol.CLASSIC
                 && kept.removeIf(id ->
-                        ownership.isToGiveUp(id, memberId)
+                        ownership.markRevoking(id, memberId)
                                 && !ownership.isReportedBy(memberId, id))) {
             ownership.has(memberId, kept, List.of());
             ownership.settle(atMs);

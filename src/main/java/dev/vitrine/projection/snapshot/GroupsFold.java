@@ -7,7 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +76,7 @@ public final class GroupsFold implements Copyable {
             int size = event.members().size();
             activity.emit(
                     event.atMs(),
-                    settled ? Tone.GOOD : Tone.WARNING,
+                    settled ? Severity.GOOD : Severity.WARNING,
                     new Subject.OfGroup(event.group()),
                     "group "
                             + event.group()
@@ -107,7 +107,7 @@ public final class GroupsFold implements Copyable {
     public void joined(Event.GroupMemberJoined event, boolean ofApp) {
         past(event.group(), event.atMs()).joined(event, ofApp);
         String name = event.clientId().isEmpty() ? event.memberId() : event.clientId();
-        emit(event.atMs(), Tone.GOOD, event.group(), name + " joined");
+        emit(event.atMs(), Severity.GOOD, event.group(), name + " joined");
     }
 
     public void left(Event.GroupMemberLeft event) {
@@ -115,7 +115,7 @@ public final class GroupsFold implements Copyable {
         past(event.group(), event.atMs()).left(event);
         emit(
                 event.atMs(),
-                Tone.WARNING,
+                Severity.WARNING,
                 event.group(),
                 name(event.group(), event.memberId())
                         + " left"
@@ -123,14 +123,14 @@ public final class GroupsFold implements Copyable {
     }
 
     public void bumped(Event.GroupEpochBumped event) {
-        emit(event.atMs(), Tone.WARNING, event.group(), "epoch " + event.epoch());
+        emit(event.atMs(), Severity.WARNING, event.group(), "epoch " + event.epoch());
     }
 
     public void targeted(Event.TargetAssignmentComputed event) {
         past(event.group(), event.atMs()).targeted(event);
         emit(
                 event.atMs(),
-                Tone.GOOD,
+                Severity.GOOD,
                 event.group(),
                 event.assignor() + " assigned for epoch " + event.epoch());
     }
@@ -147,8 +147,8 @@ public final class GroupsFold implements Copyable {
                     case UNRELEASED_PARTITIONS -> name + assigned + " and waits for more";
                     case STABLE, UNKNOWN -> name + assigned;
                 };
-        Tone tone = state == MemberState.STABLE ? Tone.GOOD : Tone.WARNING;
-        emit(event.atMs(), tone, event.group(), words);
+        Severity severity = state == MemberState.STABLE ? Severity.GOOD : Severity.WARNING;
+        emit(event.atMs(), severity, event.group(), words);
     }
 
     // ---- what its members in the app say, and the requests that come -------------------------
@@ -208,8 +208,8 @@ public final class GroupsFold implements Copyable {
         return past;
     }
 
-    private void emit(long atMs, Tone tone, String group, String words) {
-        activity.emit(atMs, tone, new Subject.OfGroup(group), "group " + group + ": " + words);
+    private void emit(long atMs, Severity severity, String group, String words) {
+        activity.emit(atMs, severity, new Subject.OfGroup(group), "group " + group + ": " + words);
     }
 
     /// What a member calls itself, as far as it was told.
@@ -251,7 +251,7 @@ public final class GroupsFold implements Copyable {
         int count = event.partitions().size();
         activity.emit(
                 event.atMs(),
-                Tone.WARNING,
+                Severity.WARNING,
                 new Subject.OfGroup(event.group()),
                 "group "
                         + event.group()
@@ -268,7 +268,7 @@ public final class GroupsFold implements Copyable {
         if (groups.remove(event.group()) != null) {
             activity.emit(
                     event.atMs(),
-                    Tone.WARNING,
+                    Severity.WARNING,
                     new Subject.OfGroup(event.group()),
                     "group " + event.group() + " is gone: " + ReasonText.of(event.why()));
         }

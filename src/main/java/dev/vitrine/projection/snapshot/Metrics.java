@@ -19,7 +19,7 @@ public record Metrics(List<Metric> now, List<Second> seconds, List<Second> spans
     /// @param says how the value is worked out here
     /// @param value [#UNKNOWN] while there is none
     /// @param unit empty for a count
-    /// @param tone whether it is as it should be
+    /// @param severity whether it is as it should be
     /// @param change what changed it last, [ClusterChange#UNKNOWN] when that is not known
     public record Metric(
             String name,
@@ -27,7 +27,7 @@ public record Metrics(List<Metric> now, List<Second> seconds, List<Second> spans
             String says,
             double value,
             String unit,
-            Snapshot.Tone tone,
+            Snapshot.Severity severity,
             long change) {
         public static final double UNKNOWN = -1;
     }

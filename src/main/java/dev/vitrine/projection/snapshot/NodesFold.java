@@ -7,7 +7,7 @@ import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot.Controller;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Timeline.LifeChange;
 
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ public final class NodesFold implements Copyable {
         appliedOffsets.put(event.node(), NOTHING_APPLIED);
         activity.emit(
                 event.atMs(),
-                Tone.GOOD,
+                Severity.GOOD,
                 new Subject.OfNode(event.node()),
                 text(event.node()) + (before == null ? " started" : " is back"));
     }
@@ -80,7 +80,7 @@ public final class NodesFold implements Copyable {
                 event.paused() ? new Fault.Pause(event.node()) : new Fault.Resume(event.node());
         activity.emit(
                 event.atMs(),
-                event.paused() ? Tone.WARNING : Tone.GOOD,
+                event.paused() ? Severity.WARNING : Severity.GOOD,
                 new Subject.OfNode(event.node()),
                 new FaultText(this::text).of(fault));
     }
@@ -88,7 +88,7 @@ public final class NodesFold implements Copyable {
     /// @param fault null when this release does not know it
     public void faultInjected(Event.FaultInjected event, @Nullable Fault fault) {
         if (fault == null) {
-            activity.emit(event.atMs(), Tone.WARNING, new Subject.OfCluster(), event.words());
+            activity.emit(event.atMs(), Severity.WARNING, new Subject.OfCluster(), event.words());
             return;
         }
         if (fault instanceof Fault.OfMachine ofMachine) {
@@ -99,7 +99,8 @@ public final class NodesFold implements Copyable {
         }
         FaultText text = new FaultText(this::text);
         if (!text.hasOwnEvent(fault)) {
-            activity.emit(event.atMs(), text.tone(fault), FaultText.about(fault), text.of(fault));
+            activity.emit(
+                    event.atMs(), text.severity(fault), FaultText.about(fault), text.of(fault));
         }
     }
 
@@ -116,7 +117,7 @@ public final class NodesFold implements Copyable {
         become(event.node(), NodeState.STOPPING, event.atMs(), "");
         activity.emit(
                 event.atMs(),
-                Tone.WARNING,
+                Severity.WARNING,
                 new Subject.OfNode(event.node()),
                 text(event.node()) + " hands over and stops");
     }
@@ -145,7 +146,7 @@ public final class NodesFold implements Copyable {
         }
         activity.emit(
                 event.atMs(),
-                event.ending() == Event.Ending.STOPPED ? Tone.WARNING : Tone.BAD,
+                event.ending() == Event.Ending.STOPPED ? Severity.WARNING : Severity.BAD,
                 new Subject.OfNode(event.node()),
                 text(event.node()) + how);
     }
@@ -162,7 +163,7 @@ public final class NodesFold implements Copyable {
         if (event.role() == QuorumRole.CANDIDATE) {
             activity.emit(
                     event.atMs(),
-                    Tone.PLAIN,
+                    Severity.PLAIN,
                     new Subject.OfNode(event.node()),
                     text(event.node()) + " is a candidate for controller in epoch " + event.term());
         }
@@ -175,7 +176,7 @@ public final class NodesFold implements Copyable {
         controller = new Controller(event.node(), event.term());
         activity.emit(
                 event.atMs(),
-                Tone.GOOD,
+                Severity.GOOD,
                 new Subject.OfNode(event.node()),
                 text(event.node()) + " is the controller, epoch " + event.term());
     }
@@ -212,7 +213,7 @@ public final class NodesFold implements Copyable {
         put(node.withFenced(event.fenced()));
         activity.emit(
                 event.atMs(),
-                event.fenced() ? Tone.WARNING : Tone.GOOD,
+                event.fenced() ? Severity.WARNING : Severity.GOOD,
                 new Subject.OfNode(event.broker()),
                 event.fenced()
                         ? "the controller fences " + text(event.broker())
@@ -232,7 +233,7 @@ public final class NodesFold implements Copyable {
         }
         activity.emit(
                 event.atMs(),
-                Tone.WARNING,
+                Severity.WARNING,
                 new Subject.OfNode(event.broker()),
                 text(event.broker()) + " is no longer registered");
     }
@@ -246,7 +247,7 @@ public final class NodesFold implements Copyable {
         if (before != null && before != event.level()) {
             activity.emit(
                     event.atMs(),
-                    Tone.PLAIN,
+                    Severity.PLAIN,
                     new Subject.OfCluster(),
                     event.feature() + (event.level() == 0 ? " is off" : " = " + event.level()));
         }

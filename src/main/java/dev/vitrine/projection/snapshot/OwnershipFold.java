@@ -128,14 +128,14 @@ final class OwnershipFold implements Copyable {
     }
 
     /// A partition is no longer assigned to its owner, which must revoke it.
-    void isToGiveUp(TopicPartition id) {
+    void markRevoking(TopicPartition id) {
         Lane lane = lanes.get(id);
         if (lane != null) {
             lane.toGiveUp = true;
         }
     }
 
-    boolean isToGiveUp(TopicPartition id, String member) {
+    boolean markRevoking(TopicPartition id, String member) {
         Lane lane = lanes.get(id);
         return lane != null && lane.toGiveUp && lane.owner.equals(member);
     }
@@ -191,14 +191,14 @@ final class OwnershipFold implements Copyable {
     // ---- from the members -----------------------------------------------------------------------
 
     /// A consumer of a lesson joined. From now on it owns only the partitions that it reports.
-    void speaks(String member) {
+    void expectReports(String member) {
         if (said.size() < GroupHistory.MEMBERS_MAX) {
             said.putIfAbsent(member, new TreeSet<>());
         }
     }
 
     /// Removes all other members.
-    void areMembers(Set<String> members) {
+    void retainMembers(Set<String> members) {
         said.keySet().retainAll(members);
     }
 

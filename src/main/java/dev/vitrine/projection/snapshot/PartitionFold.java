@@ -5,7 +5,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +87,7 @@ final class PartitionFold implements Copyable {
             String who = now.leader() < 0 ? " has no leader" : " is led by broker " + now.leader();
             activity.emit(
                     now.atMs(),
-                    now.leader() < 0 ? Tone.BAD : Tone.GOOD,
+                    now.leader() < 0 ? Severity.BAD : Severity.GOOD,
                     about,
                     id + who + ", epoch " + now.leaderEpoch());
         }
@@ -95,7 +95,7 @@ final class PartitionFold implements Copyable {
         if (!moving.equals(moving(adding, removing))) {
             activity.emit(
                     now.atMs(),
-                    Tone.PLAIN,
+                    Severity.PLAIN,
                     about,
                     id
                             + (moving.isEmpty()
@@ -106,14 +106,14 @@ final class PartitionFold implements Copyable {
             boolean shrinks = now.isr().size() < isr.size();
             activity.emit(
                     now.atMs(),
-                    shrinks ? Tone.WARNING : Tone.GOOD,
+                    shrinks ? Severity.WARNING : Severity.GOOD,
                     about,
                     id + " in sync: " + numbers(now.isr()));
         }
         if (!now.elr().equals(elr)) {
             activity.emit(
                     now.atMs(),
-                    Tone.PLAIN,
+                    Severity.PLAIN,
                     about,
                     id + " eligible leader replicas: " + numbers(now.elr()));
         }

@@ -668,9 +668,10 @@ public record Snapshot(
     /// One line of the story.
     ///
     /// @param seq grows by one a line over the whole run, so that a line keeps its identity
-    public record ActivityLine(long seq, long atMs, Tone tone, String text, Subject about) {}
+    public record ActivityLine(
+            long seq, long atMs, Severity severity, String text, Subject about) {}
 
-    public enum Tone {
+    public enum Severity {
         /// It got better, or just moved on.
         PLAIN,
         GOOD,

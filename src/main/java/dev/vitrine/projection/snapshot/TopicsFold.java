@@ -6,7 +6,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,7 @@ public final class TopicsFold implements Copyable {
             if (!topic.isInternal()) {
                 activity.emit(
                         event.atMs(),
-                        Tone.GOOD,
+                        Severity.GOOD,
                         new Subject.OfTopic(event.topic()),
                         "topic " + event.topic() + " is created");
             }
@@ -96,7 +96,8 @@ public final class TopicsFold implements Copyable {
                         && !ReasonText.of(event.why()).equals(refused.get(event.topic()));
         if (isNews && refused.size() < SnapshotLimits.MISSING_TOPICS_MAX) {
             refused.put(event.topic(), ReasonText.of(event.why()));
-            activity.emit(event.atMs(), Tone.BAD, new Subject.OfTopic(event.topic()), event.text());
+            activity.emit(
+                    event.atMs(), Severity.BAD, new Subject.OfTopic(event.topic()), event.text());
         }
     }
 
@@ -120,7 +121,7 @@ public final class TopicsFold implements Copyable {
         changed = true;
         activity.emit(
                 event.atMs(),
-                Tone.WARNING,
+                Severity.WARNING,
                 new Subject.OfTopic(event.topic()),
                 "topic " + event.topic() + " is deleted");
     }
@@ -147,7 +148,7 @@ public final class TopicsFold implements Copyable {
         touch(topic);
         activity.emit(
                 event.atMs(),
-                Tone.PLAIN,
+                Severity.PLAIN,
                 new Subject.OfTopic(topic.name),
                 topic.name
                         + ": "
@@ -261,7 +262,7 @@ public final class TopicsFold implements Copyable {
         if (count > 0 && !topic.isInternal()) {
             activity.emit(
                     event.atMs(),
-                    Tone.WARNING,
+                    Severity.WARNING,
                     new Subject.OfReplica(event.topic(), event.partition(), event.node()),
                     nodes.text(event.node())
                             + " truncates "
@@ -311,7 +312,7 @@ public final class TopicsFold implements Copyable {
         if (topic != null && !topic.isInternal()) {
             activity.emit(
                     atMs,
-                    Tone.PLAIN,
+                    Severity.PLAIN,
                     new Subject.OfReplica(name, index, node),
                     nodes.text(node) + does + topic.partition(index).id() + detail);
         }
@@ -349,7 +350,7 @@ public final class TopicsFold implements Copyable {
         touch(topic, partition);
         activity.emit(
                 event.atMs(),
-                Tone.BAD,
+                Severity.BAD,
                 new Subject.OfPartition(event.topic(), event.partition()),
                 partition.id()
                         + ": "

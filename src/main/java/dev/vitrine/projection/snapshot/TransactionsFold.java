@@ -4,7 +4,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.TransactionView.Step;
 
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,7 @@ public final class TransactionsFold implements Copyable {
         if (!event.why().equals(Reason.NONE)) {
             activity.emit(
                     event.atMs(),
-                    Tone.WARNING,
+                    Severity.WARNING,
                     new Subject.OfNode(event.node()),
                     "the transaction of "
                             + event.transactionalId()

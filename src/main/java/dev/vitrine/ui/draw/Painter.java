@@ -53,14 +53,14 @@ final class Painter {
             case Shape.Ring ring -> ring(ring);
             case Shape.Bars bars -> bars(bars);
             case Shape.Icon icon -> icon(icon);
-            case Shape.Veiled veiled -> veiled(veiled);
+            case Shape.Translucent translucent -> translucent(translucent);
         }
     }
 
-    private void veiled(Shape.Veiled veiled) {
+    private void translucent(Shape.Translucent translucent) {
         double before = g.getGlobalAlpha();
-        g.setGlobalAlpha(before * veiled.opacity());
-        veiled.shapes().forEach(this::paint);
+        g.setGlobalAlpha(before * translucent.opacity());
+        translucent.shapes().forEach(this::paint);
         g.setGlobalAlpha(before);
     }
 

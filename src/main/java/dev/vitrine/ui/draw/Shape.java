@@ -145,7 +145,8 @@ public sealed interface Shape {
 
     /// A curve from left to right with horizontal ends.
     ///
-    /// @param aisle where it passes horizontally between two rows of cards; null for a direct curve
+    /// @param horizontal where it passes horizontally between two rows of cards; null for a direct
+    ///   curve
     record Wire(
             double x1,
             double y1,
@@ -154,10 +155,10 @@ public sealed interface Shape {
             double width,
             Tint tint,
             Dash dash,
-            @Nullable Aisle aisle)
+            @Nullable HorizontalRun horizontal)
             implements Shape {
         /// A horizontal part of the curve.
-        public record Aisle(double fromX, double toX, double y) {}
+        public record HorizontalRun(double fromX, double toX, double y) {}
 
         public Wire(
                 double x1, double y1, double x2, double y2, double width, Tint tint, Dash dash) {
@@ -166,33 +167,33 @@ public sealed interface Shape {
 
         /// The same curve in another colour and width.
         public Wire in(Tint other, double wide) {
-            return new Wire(x1, y1, x2, y2, wide, other, dash, aisle);
+            return new Wire(x1, y1, x2, y2, wide, other, dash, horizontal);
         }
 
-        /// From and to the same points, but through an aisle.
-        public Wire through(Aisle between) {
+        /// From and to the same points, but with a horizontal part.
+        public Wire through(HorizontalRun between) {
             return new Wire(x1, y1, x2, y2, width, tint, dash, between);
         }
 
         /// The parts of the curve, each starting where the one before ends.
         public List<Curve> curves() {
-            return aisle == null
+            return horizontal == null
                     ? List.of(new Curve(x1, y1, x2, y2))
                     : List.of(
-                            new Curve(x1, y1, aisle.fromX, aisle.y),
-                            new Curve(aisle.fromX, aisle.y, aisle.toX, aisle.y),
-                            new Curve(aisle.toX, aisle.y, x2, y2));
+                            new Curve(x1, y1, horizontal.fromX, horizontal.y),
+                            new Curve(horizontal.fromX, horizontal.y, horizontal.toX, horizontal.y),
+                            new Curve(horizontal.toX, horizontal.y, x2, y2));
         }
 
         @Override
         public Box bounds() {
-            return aisle == null
+            return horizontal == null
                     ? Box.around(x1, y1, x2, y2, width + 1)
                     : Box.around(
                             x1,
-                            Math.min(aisle.y, Math.min(y1, y2)),
+                            Math.min(horizontal.y, Math.min(y1, y2)),
                             x2,
-                            Math.max(aisle.y, Math.max(y1, y2)),
+                            Math.max(horizontal.y, Math.max(y1, y2)),
                             width + 1);
         }
 
@@ -220,7 +221,7 @@ public sealed interface Shape {
         private record Place(Curve curve, double t) {}
 
         private Place place(double t) {
-            if (aisle == null) {
+            if (horizontal == null) {
                 return new Place(new Curve(x1, y1, x2, y2), t);
             }
             List<Curve> curves = curves();
@@ -325,7 +326,7 @@ public sealed interface Shape {
     /// Shapes that fade in or out.
     ///
     /// @param opacity 0 to 1
-    record Veiled(double opacity, List<Shape> shapes) implements Shape {
+    record Translucent(double opacity, List<Shape> shapes) implements Shape {
         @Override
         public Box bounds() {
             return Box.union(shapes.stream().map(Shape::bounds).toList());

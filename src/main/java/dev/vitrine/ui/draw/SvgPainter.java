@@ -70,9 +70,9 @@ public final class SvgPainter {
                             .end();
             case Shape.Bars bars -> bars(bars);
             case Shape.Icon icon -> icon(icon);
-            case Shape.Veiled veiled -> {
-                svg.append("<g opacity=\"").append(number(veiled.opacity())).append("\">\n");
-                veiled.shapes().forEach(this::paint);
+            case Shape.Translucent translucent -> {
+                svg.append("<g opacity=\"").append(number(translucent.opacity())).append("\">\n");
+                translucent.shapes().forEach(this::paint);
                 svg.append("</g>\n");
             }
         }

@@ -103,7 +103,7 @@ public final class DatedStage implements DrawingSource {
     }
 
     private static Ink ink(ActivityLine line) {
-        return switch (line.tone()) {
+        return switch (line.severity()) {
             case PLAIN -> Ink.MUTED;
             case GOOD -> Ink.GOOD_TEXT;
             case WARNING -> Ink.WARNING_TEXT;

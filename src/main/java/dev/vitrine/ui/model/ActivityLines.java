@@ -5,7 +5,7 @@ import static dev.vitrine.text.Texts.sentence;
 import dev.vitrine.projection.snapshot.Dates;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.ui.draw.NumberFormats;
 
@@ -87,7 +87,7 @@ public final class ActivityLines {
     }
 
     private static boolean isTrouble(ActivityLine line) {
-        return line.tone() == Tone.WARNING || line.tone() == Tone.BAD;
+        return line.severity() == Severity.WARNING || line.severity() == Severity.BAD;
     }
 
     /// The lines that match the filter, newest first.

@@ -14,7 +14,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Detail;
 import dev.vitrine.ui.model.Inspection.Table;
@@ -67,7 +67,7 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
                         stale.truth(),
                         NumberFormats.duration(stale.forMs(nowMs)),
                         others == 0 ? "" : say(" · and %s more", others)),
-                Tone.WARNING);
+                Severity.WARNING);
     }
 
     private String lately(ClientMetadata metadata) {
@@ -94,7 +94,7 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
                         say(consumer ? "Client's epoch" : "Client's generation"),
                         believed,
                         believed.equals(truth) ? "" : say("the group has %s", truth),
-                        Tone.WARNING));
+                        Severity.WARNING));
     }
 
     private static String epoch(@Nullable GroupView group, String memberId) {

@@ -4,7 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.NodeFaults;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.model.Inspection.Detail;
 
 import java.util.ArrayList;
@@ -59,6 +59,6 @@ public record FaultLabel(String id, String badge, String shortBadge, Detail deta
     }
 
     private static Detail row(String name, String value, String note) {
-        return new Detail(name, value, note, Tone.WARNING);
+        return new Detail(name, value, note, Severity.WARNING);
     }
 }

@@ -9,7 +9,7 @@ import dev.vitrine.fault.Route;
 import dev.vitrine.projection.snapshot.FaultText;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Detail;
 
@@ -49,10 +49,10 @@ record FrameInspector(Snapshot snapshot, long nowMs, List<Fault> faults) {
                         : Detail.of(
                                 say("Until"),
                                 say("in %s", NumberFormats.duration(frame.untilMs() - nowMs))));
-        details.add(new Detail(say("Why"), why(frame), "", Tone.WARNING));
+        details.add(new Detail(say("Why"), why(frame), "", Severity.WARNING));
         String behind = FrameText.waitsBehind(frame, snapshot.traffic());
         if (!behind.isEmpty()) {
-            details.add(new Detail(say("Order"), behind, "", Tone.WARNING));
+            details.add(new Detail(say("Order"), behind, "", Severity.WARNING));
         }
         return new Inspection(say("frame"), FrameText.title(frame), details, null, List.of());
     }

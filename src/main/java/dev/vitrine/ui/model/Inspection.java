@@ -1,7 +1,7 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +49,14 @@ public record Inspection(
     ///
     /// @param value the main value
     /// @param more text beside it; may be empty
-    /// @param tone of `more`
-    public record Detail(String name, String value, String more, Tone tone) {
+    /// @param severity of `more`
+    public record Detail(String name, String value, String more, Severity severity) {
         static Detail of(String name, String value) {
-            return new Detail(name, value, "", Tone.PLAIN);
+            return new Detail(name, value, "", Severity.PLAIN);
         }
 
         static Detail of(String name, String value, String more) {
-            return new Detail(name, value, more, Tone.PLAIN);
+            return new Detail(name, value, more, Severity.PLAIN);
         }
     }
 

@@ -17,7 +17,7 @@ import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.NumberFormats;
@@ -211,7 +211,7 @@ record Inspector(
                             say("Disconnected"),
                             say("%s ago", NumberFormats.duration(nowMs - client.goneAtMs())),
                             sentence(client.gone()),
-                            Tone.WARNING));
+                            Severity.WARNING));
         }
         addUnlessEmpty(details, say("Software"), client.software());
         addUnlessEmpty(details, say("Topic"), client.topic());
@@ -229,7 +229,7 @@ record Inspector(
                             say("Failed"),
                             NumberFormats.grouped(produced.failed()),
                             "",
-                            produced.failed() == 0 ? Tone.PLAIN : Tone.BAD));
+                            produced.failed() == 0 ? Severity.PLAIN : Severity.BAD));
             details.add(Detail.of(say("Pending"), NumberFormats.grouped(produced.pending())));
             details.add(
                     Detail.of(
@@ -298,7 +298,7 @@ record Inspector(
                         say("Brokers"),
                         Integer.toString(counts.brokers()),
                         counts.brokersDown() == 0 ? "" : say("%s down", counts.brokersDown()),
-                        Tone.BAD));
+                        Severity.BAD));
         details.add(
                 snapshot.controller().isKnown()
                         ? Detail.of(
@@ -309,7 +309,7 @@ record Inspector(
                                 say("Controller"),
                                 say("none"),
                                 say("being elected"),
-                                Tone.WARNING));
+                                Severity.WARNING));
         List<TopicView> topics =
                 snapshot.topics().stream().filter(topic -> !topic.internal()).toList();
         details.add(Detail.of(say("Topics"), Integer.toString(counts.topics())));
@@ -320,7 +320,7 @@ record Inspector(
                         counts.underReplicated() == 0
                                 ? say("all in sync")
                                 : say("%s under-replicated", counts.underReplicated()),
-                        counts.underReplicated() == 0 ? Tone.PLAIN : Tone.BAD));
+                        counts.underReplicated() == 0 ? Severity.PLAIN : Severity.BAD));
         details.add(
                 Detail.of(
                         say("Records"),
@@ -334,7 +334,7 @@ record Inspector(
                             say("Lost"),
                             NumberFormats.grouped(snapshot.counters().recordsLost()),
                             say("although acknowledged"),
-                            Tone.BAD));
+                            Severity.BAD));
         }
         details.add(
                 Detail.of(

@@ -8,7 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Detail;
@@ -33,9 +33,9 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
                         say("State"),
                         text(node.state()),
                         say("for %s", NumberFormats.duration(nowMs - node.sinceMs())),
-                        node.isUp() ? Tone.PLAIN : Tone.BAD));
+                        node.isUp() ? Severity.PLAIN : Severity.BAD));
         if (!node.detail().isEmpty()) {
-            details.add(new Detail(say("Why"), sentence(node.detail()), "", Tone.BAD));
+            details.add(new Detail(say("Why"), sentence(node.detail()), "", Severity.BAD));
         }
         FaultLabel.allOf(node.faults()).forEach(label -> details.add(label.detail()));
         details.add(Detail.of(say("Roles"), roles(node)));
@@ -47,7 +47,7 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
                                 say("Advertised address"),
                                 "127.0.0.1:" + node.advertisedPort(),
                                 say("clients can't connect to it"),
-                                Tone.WARNING));
+                                Severity.WARNING));
             }
         }
         if (node.controller()) {
@@ -67,7 +67,7 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
                             say("Fenced"),
                             say("yes"),
                             say("it can't lead partitions"),
-                            Tone.WARNING));
+                            Severity.WARNING));
         }
         return node.broker() ? withReplicas(node, details) : inspection(node, details, List.of());
     }
@@ -105,7 +105,7 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
                         say("Follows"),
                         Integer.toString(follows),
                         behind == 0 ? say("all in sync") : say("%s out of sync", behind),
-                        behind == 0 ? Tone.PLAIN : Tone.BAD));
+                        behind == 0 ? Severity.PLAIN : Severity.BAD));
         List<Table> tables =
                 rows.isEmpty()
                         ? List.of()

@@ -7,7 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Detail;
@@ -71,7 +71,7 @@ record PartitionInspector(
                         say("Min in-sync"),
                         say("%s of %s", minimum, view.replicas().size()),
                         isBelow(view, minimum) ? say("acks=all is rejected") : "",
-                        Tone.BAD));
+                        Severity.BAD));
         long lost = view.lost().stream().mapToLong(Range::size).sum();
         if (lost > 0) {
             details.add(
@@ -79,7 +79,7 @@ record PartitionInspector(
                             say("Lost"),
                             NumberFormats.grouped(lost),
                             say("although acknowledged"),
-                            Tone.BAD));
+                            Severity.BAD));
         }
         return new Inspection(say("partition"), view.id().toString(), details, view, List.of());
     }
@@ -97,7 +97,7 @@ record PartitionInspector(
                             change.epoch());
         }
         return view.isOffline()
-                ? new Detail(say("Leader"), say("none"), more, Tone.BAD)
+                ? new Detail(say("Leader"), say("none"), more, Severity.BAD)
                 : Detail.of(say("Leader"), Integer.toString(view.leader()), more);
     }
 
@@ -114,7 +114,7 @@ record PartitionInspector(
                 "In-sync",
                 view.isr().isEmpty() ? say("none") : Inspector.joined(view.isr()),
                 String.join(", ", missing),
-                Tone.BAD);
+                Severity.BAD);
     }
 
     private static long logEnd(PartitionView view) {

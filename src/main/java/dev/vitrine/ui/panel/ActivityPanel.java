@@ -4,7 +4,7 @@ import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.ActivityLines;
 import dev.vitrine.ui.model.WindowModel;
@@ -104,7 +104,7 @@ public final class ActivityPanel extends BorderPane {
     }
 
     private final class Line extends ListCell<ActivityLine> {
-        private static final List<String> TONES =
+        private static final List<String> SEVERITY_STYLES =
                 List.of("v-tone-good", "v-tone-warning", "v-tone-bad");
 
         private final ActivityLines story;
@@ -153,23 +153,23 @@ public final class ActivityPanel extends BorderPane {
             }
             time.setText(story.time(line));
             date.setText(story.date(line));
-            mark.setText(mark(line.tone()));
+            mark.setText(mark(line.severity()));
             text.setText(sentence(line.text()));
             why.setText(say("Why?"));
             moment.setText(say("Go there"));
             moment.getTooltip().setText(say("Show this moment of the run (Shift Enter)"));
-            row.getStyleClass().removeAll(TONES);
-            if (line.tone() != Tone.PLAIN) {
-                row.getStyleClass().add(DetailGrid.toneStyle(line.tone()));
+            row.getStyleClass().removeAll(SEVERITY_STYLES);
+            if (line.severity() != Severity.PLAIN) {
+                row.getStyleClass().add(DetailGrid.severityStyle(line.severity()));
             }
             setGraphic(row);
             setAccessibleText(
                     say("%s %s, at %s", story.time(line), sentence(line.text()), story.date(line)));
         }
 
-        /// Colour alone must not carry meaning, so each tone has a sign.
-        private static String mark(Tone tone) {
-            return switch (tone) {
+        /// Colour alone must not carry meaning, so each severity has a sign.
+        private static String mark(Severity severity) {
+            return switch (severity) {
                 case PLAIN -> "·";
                 case GOOD -> "+";
                 case WARNING -> "!";

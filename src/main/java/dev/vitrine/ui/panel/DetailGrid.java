@@ -1,6 +1,6 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.model.Inspection.Detail;
 import dev.vitrine.ui.theme.Styles;
 
@@ -63,11 +63,11 @@ final class DetailGrid extends GridPane {
         line.value().setText(detail.value());
         String before = detail.value().isEmpty() || detail.more().isEmpty() ? "" : "  ";
         line.more().setText(before + detail.more());
-        line.more().getStyleClass().setAll(toneStyle(detail.tone()));
+        line.more().getStyleClass().setAll(severityStyle(detail.severity()));
     }
 
-    static String toneStyle(Tone tone) {
-        return switch (tone) {
+    static String severityStyle(Severity severity) {
+        return switch (severity) {
             case PLAIN -> Styles.MUTED;
             case GOOD -> "v-tone-good";
             case WARNING -> "v-tone-warning";

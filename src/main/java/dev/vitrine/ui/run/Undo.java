@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// The user's entries that can be undone, newest first. Another cluster starts with none. All
+/// The user's actions that can be undone, newest first. Another cluster starts with none. All
 /// methods are for the JavaFX thread.
 public final class Undo {
     /// Steps that can be undone; the oldest are deleted.

@@ -91,7 +91,7 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
         Drawing first = layers.getFirst();
         Box stage = new Box(0, 0, first.width(), first.height());
         Shape plate = new Shape.Plate(stage, 0, Tint.of(Ink.STAGE), null, 0, Shape.Dash.SOLID);
-        shapes.add(new Shape.Veiled(SHARE, List.of(plate)));
+        shapes.add(new Shape.Translucent(SHARE, List.of(plate)));
         shapes.addAll(grounds);
         shapes.addAll(above);
         return shapes;

@@ -316,7 +316,7 @@ final class LinkLines {
         boolean up = (atLeft ? wire.y1() : wire.y2()) < card.centreY();
         double fromX = others.stream().mapToDouble(Box::x).min().orElseThrow();
         double toX = others.stream().mapToDouble(Box::right).max().orElseThrow();
-        return wire.through(new Shape.Wire.Aisle(fromX, toX, geometry.besideRow(card, up)));
+        return wire.through(new Shape.Wire.HorizontalRun(fromX, toX, geometry.besideRow(card, up)));
     }
 
     private void put(Key key, Box card, Shape.Wire wire) {

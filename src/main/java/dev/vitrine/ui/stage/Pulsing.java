@@ -68,6 +68,6 @@ final class Pulsing {
                         Tint.of(ink),
                         width,
                         Shape.Dash.SOLID);
-        drawing.add(new Shape.Veiled(opacity, List.of(ring)));
+        drawing.add(new Shape.Translucent(opacity, List.of(ring)));
     }
 }

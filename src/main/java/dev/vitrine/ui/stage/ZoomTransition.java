@@ -46,8 +46,8 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
         Set<Shape> ofThere = new HashSet<>(there.drawing().shapes());
         common(here, there, ofHere, moved, shapes);
         names(here, there, moved, shapes);
-        veil(Math.max(0, 1 - way / FADING), only(here, ofThere), shapes);
-        veil(Math.max(0, 1 - (1 - way) / FADING), only(there, ofHere), shapes);
+        addTranslucent(Math.max(0, 1 - way / FADING), only(here, ofThere), shapes);
+        addTranslucent(Math.max(0, 1 - (1 - way) / FADING), only(there, ofHere), shapes);
         replicas(here, there, way, moved, shapes);
         return new Drawing(
                 there.drawing().width(),
@@ -61,9 +61,9 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
         return share * share * (3 - 2 * share);
     }
 
-    private static void veil(double opacity, List<Shape> veiled, List<Shape> into) {
+    private static void addTranslucent(double opacity, List<Shape> translucent, List<Shape> into) {
         if (opacity > 0) {
-            into.add(new Shape.Veiled(opacity, veiled));
+            into.add(new Shape.Translucent(opacity, translucent));
         }
     }
 
@@ -136,8 +136,8 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
             }
         }
         double seen = Math.min(1, Math.min(way, 1 - way) / FADING);
-        veil(seen, old, into);
-        veil(seen * moved, fresh, into);
+        addTranslucent(seen, old, into);
+        addTranslucent(seen * moved, fresh, into);
     }
 
     private static Shape cell(ReplicaShape replicaShape, Box box, Tint tint) {

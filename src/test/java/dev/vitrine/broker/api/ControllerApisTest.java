@@ -183,7 +183,7 @@ class ControllerApisTest {
     }
 
     @Test
-    void aRefusalOfTheWholeIsSaidForEachPartition() {
+    void rejectionOfTheWholeRequestIsReturnedForEachPartition() {
         AlterPartitionReassignmentsRequestData request = reassign(List.of(1)).setTimeoutMs(0);
 
         AlterPartitionReassignmentsResponseData response =

@@ -23,7 +23,7 @@ final class CopiedRecordsTest {
     private final OneBroker broker = new OneBroker();
 
     @Test
-    void recordsOfSeveralEpochsInOneAnswerAreToldEpochByEpoch() {
+    void recordsOfSeveralEpochsInOneAnswerEmitOneEventPerEpoch() {
         broker.topic("orders", 2, 1, 3);
         Partition follower = broker.partition("orders");
         MemoryRecords records =

@@ -33,7 +33,7 @@ final class FetchApiTest {
     // ---- sessions -------------------------------------------------------------------------------
 
     @Test
-    void anIncrementalAnswerTellsOnlyWhatChanged() {
+    void incrementalAnswerHasOnlyWhatChanged() {
         topics("a", "b", "c");
         broker.append("a", 10);
         int session = begin(at("a", 1), at("b", 0), at("c", 0));
@@ -105,7 +105,7 @@ final class FetchApiTest {
     }
 
     @Test
-    void anErrorIsToldAgainUntilItIsMended() {
+    void errorIsRepeatedUntilItIsFixed() {
         topics("a");
         int session = begin(at("a", 0));
         assertThat(told(session, 1, at("a", 7))).containsExactly("a");

@@ -121,7 +121,7 @@ final class GroupApisTest {
 
     /// Each time costs as much as the group is large, and little to ask for.
     @Test
-    void aGroupThatIsNamedOverAndOverIsToldOfOnlySoOften() {
+    void groupThatIsNamedManyTimesIsDescribedUpToALimit() {
         List<String> same = Collections.nCopies(DuplicateNames.MAX + 1, "g");
         var described =
                 (DescribeGroupsResponseData)

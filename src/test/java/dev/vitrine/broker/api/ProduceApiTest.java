@@ -266,7 +266,7 @@ final class ProduceApiTest {
     }
 
     @Test
-    void highWatermarksAreWrittenDownAsOftenAsTheBrokerIsTold() {
+    void highWatermarksAreCheckpointedAtTheConfiguredInterval() {
         OneBroker seldom = new OneBroker("replica.high.watermark.checkpoint.interval.ms", "20000");
         seldom.pass(19_999);
         assertThat(seldom.env.storage().readWhole("replication-offset-checkpoint")).isEmpty();
@@ -294,7 +294,7 @@ final class ProduceApiTest {
     }
 
     @Test
-    void whatARestartCutsOffADamagedLogIsTold() {
+    void truncationOfADamagedLogAtRestartIsReported() {
         broker.append("a", 10);
         broker.append("a", 10);
         int size = (int) broker.partition("a").log().sizeBytes();
@@ -348,7 +348,7 @@ final class ProduceApiTest {
     }
 
     @Test
-    void oldRecordsAreDeletedAsOftenAsTheBrokerIsTold() {
+    void oldRecordsAreDeletedAtTheConfiguredInterval() {
         OneBroker tidy =
                 new OneBroker(
                         "log.retention.ms", "1000", "log.retention.check.interval.ms", "20000");
@@ -418,7 +418,7 @@ final class ProduceApiTest {
     // ---- what is answered -----------------------------------------------------------------------
 
     @Test
-    void aRefusalByTheLeaderTellsWhereTheLogStarts() {
+    void rejectionByTheLeaderHasTheLogStartOffset() {
         byte[] corrupt = records("x");
         corrupt[corrupt.length - 1]++;
         assertThat(only(ask(request(to("a", corrupt)))).logStartOffset()).isEqualTo(-1);
@@ -456,7 +456,7 @@ final class ProduceApiTest {
     }
 
     @Test
-    void whoAsksTheWrongBrokerIsToldWhoLeads() {
+    void answerOfTheWrongBrokerNamesTheLeader() {
         broker.elect("b", 2, 1);
         ProduceResponseData answer = ask(request(to("b", records("x"))));
         assertThat(errorOf(answer)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());

@@ -168,7 +168,7 @@ final class StorageApisTest {
     }
 
     @Test
-    void whoWaitsIsToldWhenTheLeaderIsDeposed() {
+    void waitingRequestIsAnsweredWhenTheLeaderChanges() {
         broker.topic("orders", 1, 2);
         append("orders", 5);
         follow(2, 5, 0);
@@ -261,7 +261,7 @@ final class StorageApisTest {
     /// leader before had told (KIP-207).
     @ParameterizedTest
     @CsvSource({"11, OFFSET_NOT_AVAILABLE", "4, LEADER_NOT_AVAILABLE"})
-    void aNewLeaderTellsNoEndBeforeItKnowsWhatIsCommitted(int version, Errors error) {
+    void newLeaderReturnsNoEndOffsetBeforeItKnowsWhatIsCommitted(int version, Errors error) {
         broker.topic("new", 1, 2);
         broker.append("new", 10);
         broker.elect("new", 2, 1);
@@ -332,7 +332,7 @@ final class StorageApisTest {
     }
 
     @Test
-    void theOneDirectoryTellsWhatLiesInIt() {
+    void theOnlyLogDirectoryListsItsPartitions() {
         broker.topic("orders", 1);
         broker.topic("payments", 2, 1);
         append("orders", 2);

@@ -91,7 +91,7 @@ class TopicApisTest {
     }
 
     @Test
-    void clientsOfTheFirstVersionAreNotToldOfReplicasWithoutAnAddress() {
+    void clientsOfTheFirstVersionGetNoReplicasWithoutAnAddress() {
         MetadataResponsePartition partition =
                 metadata(0, named("orders")).topics().find("orders").partitions().get(2);
 
@@ -100,7 +100,7 @@ class TopicApisTest {
     }
 
     @Test
-    void onlyLivingBrokersAreTold() {
+    void onlyLiveBrokersAreListed() {
         MetadataResponseData all = metadata(13, null);
 
         assertThat(all.brokers()).extracting(broker -> broker.nodeId()).containsExactly(1, 2);
@@ -258,7 +258,7 @@ class TopicApisTest {
     }
 
     @Test
-    void operationsAreToldWhenAskedFor() {
+    void operationsAreReturnedOnRequest() {
         MetadataRequestData request =
                 new MetadataRequestData()
                         .setTopics(named("orders", "missing"))
@@ -431,7 +431,7 @@ class TopicApisTest {
         ", 1, INVALID_REQUEST",
         CLUSTER + ", -1, INVALID_REQUEST"
     })
-    void aClientThatMeantAnotherBrokerIsToldToStartOver(
+    void clientThatMeantAnotherBrokerMustBootstrapAgain(
             @Nullable String cluster, int node, Errors error) {
         ApiVersionsRequestData request =
                 new ApiVersionsRequestData()

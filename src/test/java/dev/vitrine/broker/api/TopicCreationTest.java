@@ -88,7 +88,7 @@ class TopicCreationTest {
     }
 
     @Test
-    void aRefusalIsToldOnceForEachReason() {
+    void rejectionIsReportedOnceForEachReason() {
         register(1);
         TopicCreation creation = creation(1, Map.of("offsets.topic.replication.factor", "3"));
 
@@ -116,7 +116,7 @@ class TopicCreationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"NONE", "TOPIC_ALREADY_EXISTS", "REQUEST_TIMED_OUT"})
-    void whatIsNoRefusalIsNotTold(Errors error) {
+    void onlyRejectionsAreReported(Errors error) {
         register(1);
 
         reject(creation(1, Map.of()), error, null);

@@ -20,7 +20,7 @@ import java.util.Map;
 /// Chains of causes, told by hand with the engine's sentences.
 final class CauseChainTest extends EventsByHand {
     @Test
-    void changeOfALeaderWaitsForTheFencingThatIsToldAfterIt() {
+    void changeOfALeaderWaitsForTheFencingEventAfterIt() {
         kill(1);
         partition(List.of(2, 3), 2, 1, new Reason.BrokerFenced(1));
         assertThat(why(ORDERS_0).end()).isEqualTo(CauseChain.End.UNKNOWN);
@@ -36,7 +36,7 @@ final class CauseChainTest extends EventsByHand {
     }
 
     @Test
-    void whatAnotherNodeTellsAgainIsNoSecondChange() {
+    void sameEventFromAnotherNodeIsNoSecondChange() {
         partition(List.of(1, 2), 1, 0, new Reason.LeaderProposedIsr(List.of(3), List.of()));
         int before = projector.snapshot().diagnostics().changes().size();
         emit(

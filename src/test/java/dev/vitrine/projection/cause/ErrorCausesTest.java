@@ -511,7 +511,7 @@ final class ErrorCausesTest extends EventsByHand {
     }
 
     @Test
-    void errorIsToldThoughOtherConnectionsCloseBeforeItsAnswer() {
+    void errorIsExplainedThoughOtherConnectionsCloseBeforeItsAnswer() {
         emit(
                 new Event.RequestReceived(
                         1,

@@ -202,7 +202,7 @@ final class ShortCauseTest extends EventsByHand {
     }
 
     @Test
-    void ofTwoEquallyImportantChangesTheNewerIsTold() {
+    void ofTwoEquallyImportantChangesTheNewerIsShown() {
         partition(List.of(1, 2), 1, 0, new Reason.LeaderProposedIsr(List.of(3), List.of()));
         partition(ALL, 1, 0, new Reason.LeaderProposedIsr(List.of(), List.of(3)));
 
@@ -218,7 +218,7 @@ final class ShortCauseTest extends EventsByHand {
     }
 
     @Test
-    void compactionThatDeletesNothingIsNotTold() {
+    void compactionThatDeletesNothingIsNotShown() {
         emit(new Event.LogCompacted(1, now, "orders", 0, 0, 30, 2, 1, 900, 900));
 
         assertThat(ShortCause.of(projector.snapshot())).isEmpty();

@@ -51,7 +51,7 @@ final class IncidentsTest extends EventsByHand {
         group("Stable", ++generation, "billing-2");
     }
 
-    private void comesBack(long ms) {
+    private void replaceStaticMember(long ms) {
         at(ms);
         emit(new Event.GroupMemberJoined(1, ms, "billing", "billing-1", "billing-1", ""));
         group("PreparingRebalance", generation, "billing-1", "billing-2");
@@ -62,9 +62,9 @@ final class IncidentsTest extends EventsByHand {
     private void fiveRebalances(long withinMs) {
         settledGroup();
         dropsOut(200_000);
-        comesBack(201_000);
+        replaceStaticMember(201_000);
         dropsOut(202_000);
-        comesBack(203_000);
+        replaceStaticMember(203_000);
         dropsOut(200_000 + withinMs);
     }
 
@@ -72,9 +72,9 @@ final class IncidentsTest extends EventsByHand {
     void fifthRebalanceMakesALoopAndTheFourthDoesNot() {
         settledGroup();
         dropsOut(200_000);
-        comesBack(208_000);
+        replaceStaticMember(208_000);
         dropsOut(216_000);
-        comesBack(224_000);
+        replaceStaticMember(224_000);
         at(226_000);
         assertThat(incidents(Kind.REBALANCE_LOOP)).isEmpty();
 
@@ -159,7 +159,7 @@ final class IncidentsTest extends EventsByHand {
                             "orders",
                             "billing",
                             Map.of()));
-            comesBack(now + 1_000);
+            replaceStaticMember(now + 1_000);
         }
         at(now + 2_000);
         assertThat(incidents(Kind.REBALANCE_LOOP)).isEmpty();
@@ -171,7 +171,7 @@ final class IncidentsTest extends EventsByHand {
         at(206_000);
         at(230_000);
 
-        comesBack(231_000);
+        replaceStaticMember(231_000);
         at(233_000);
 
         assertThat(incidents(Kind.REBALANCE_LOOP)).noneMatch(Incident::lasts).hasSize(1);
@@ -212,7 +212,7 @@ final class IncidentsTest extends EventsByHand {
                         "orders",
                         "billing",
                         Map.of()));
-        comesBack(now + 1_000);
+        replaceStaticMember(now + 1_000);
     }
 
     // ---- lag -----------------------------------------------------------------------------------

@@ -220,7 +220,7 @@ final class InvariantsTest {
     }
 
     @Test
-    void aCoordinatorMayDieWithANewerCommitThatItToldNobodyOf() {
+    void coordinatorMayDieWithANewerCommitThatItDidNotReport() {
         commit(1, 8, 900, false);
         commit(2, 5, 950, true);
         assertThat(violated()).isEmpty();
@@ -478,7 +478,7 @@ final class InvariantsTest {
     }
 
     @Test
-    void aNodeThatStartsAgainMayTellOldThingsAgain() {
+    void restartedNodeMayRepeatOldEvents() {
         emit(
                 new Event.MetadataApplied(
                         2, now, 40, 2, "TopicCreated", "topic a is created", Reason.NONE));
@@ -735,7 +735,7 @@ final class InvariantsTest {
     }
 
     @Test
-    void aHighWatermarkIsComparedWithTheLastThatWasToldHoweverLongAgo() {
+    void highWatermarkIsComparedWithTheLastReportedOneOfAnyAge() {
         projector.inOrder(true);
         emit(high(1, 9));
         assertOnlyViolated("high-watermark", "high watermark 9, before 10");

@@ -11,7 +11,7 @@ import dev.vitrine.projection.snapshot.Metrics;
 import dev.vitrine.projection.snapshot.Metrics.Latency;
 import dev.vitrine.projection.snapshot.Metrics.Metric;
 import dev.vitrine.projection.snapshot.Metrics.Second;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 
 import org.junit.jupiter.api.Test;
@@ -71,12 +71,12 @@ final class MetricStripTest extends EventsByHand {
 
     @Test
     void onlyWhatIsWrongAlarms() {
-        assertThat(metric("UnderReplicatedPartitions").tone()).isEqualTo(Tone.PLAIN);
-        assertThat(metric("UncleanLeaderElectionsPerSec").tone()).isEqualTo(Tone.PLAIN);
+        assertThat(metric("UnderReplicatedPartitions").severity()).isEqualTo(Severity.PLAIN);
+        assertThat(metric("UncleanLeaderElectionsPerSec").severity()).isEqualTo(Severity.PLAIN);
         partition(List.of(1), 1, 0, Reason.NONE);
-        assertThat(metric("UnderReplicatedPartitions").tone()).isNotEqualTo(Tone.PLAIN);
+        assertThat(metric("UnderReplicatedPartitions").severity()).isNotEqualTo(Severity.PLAIN);
         partition(List.of(3), 3, 1, Reason.NONE);
-        assertThat(metric("UncleanLeaderElectionsPerSec").tone()).isEqualTo(Tone.BAD);
+        assertThat(metric("UncleanLeaderElectionsPerSec").severity()).isEqualTo(Severity.BAD);
     }
 
     /// `min.insync.replicas` is 3.

@@ -83,18 +83,18 @@ final class MetricsTest {
 
     @Test
     void aControllerIsMissedWhenThereWasOne() {
-        assertThat(toneOfControllers(new Projector())).isEqualTo(Snapshot.Tone.PLAIN);
-        assertThat(toneOfControllers(projector)).isEqualTo(Snapshot.Tone.PLAIN);
+        assertThat(severityOfControllers(new Projector())).isEqualTo(Snapshot.Severity.PLAIN);
+        assertThat(severityOfControllers(projector)).isEqualTo(Snapshot.Severity.PLAIN);
         emit(new Event.NodeEnded(1, now, Event.Ending.KILLED, ""));
-        assertThat(toneOfControllers(projector)).isEqualTo(Snapshot.Tone.BAD);
+        assertThat(severityOfControllers(projector)).isEqualTo(Snapshot.Severity.BAD);
     }
 
-    private static Snapshot.Tone toneOfControllers(Projector of) {
+    private static Snapshot.Severity severityOfControllers(Projector of) {
         return of.snapshot().diagnostics().metrics().now().stream()
                 .filter(metric -> metric.name().equals("ActiveControllerCount"))
                 .findFirst()
                 .orElseThrow()
-                .tone();
+                .severity();
     }
 
     @Test

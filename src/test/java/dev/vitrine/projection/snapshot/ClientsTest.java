@@ -13,7 +13,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.Outcome;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +43,8 @@ final class ClientsTest extends EventsByHand {
         return projector.snapshot().activity().getLast();
     }
 
-    private void assertSaid(Tone tone, Subject about) {
-        assertThat(lastLine().tone()).isEqualTo(tone);
+    private void assertSaid(Severity severity, Subject about) {
+        assertThat(lastLine().severity()).isEqualTo(severity);
         assertThat(lastLine().about()).isEqualTo(about);
     }
 
@@ -66,23 +66,23 @@ final class ClientsTest extends EventsByHand {
     void theStorySaysWhenAClientComesAndGoes() {
         now = 60_000;
         connect("kcat", 1, 7);
-        assertSaid(Tone.GOOD, KCAT);
+        assertSaid(Severity.GOOD, KCAT);
         emit(new Event.ClientDisconnected(1, now, 7));
-        assertSaid(Tone.PLAIN, KCAT);
+        assertSaid(Severity.PLAIN, KCAT);
         now += SnapshotLimits.GONE_CLIENT_KEPT_MS / 2;
         applied(Reason.NONE);
         assertThat(client("kcat").isHere()).as("it is shown for a while").isFalse();
         int lines = projector.snapshot().activity().size();
         connect("kcat", 1, 8);
         assertThat(projector.snapshot().activity()).hasSize(lines + 1);
-        assertSaid(Tone.GOOD, KCAT);
+        assertSaid(Severity.GOOD, KCAT);
         emit(new Event.ClientHungUp(1, now, 8, "kcat", true));
-        assertSaid(Tone.WARNING, KCAT);
+        assertSaid(Severity.WARNING, KCAT);
 
         start("checkout", ClientKind.PRODUCER, "");
-        assertSaid(Tone.GOOD, new Subject.OfClient("checkout"));
+        assertSaid(Severity.GOOD, new Subject.OfClient("checkout"));
         emit(new Event.ClientStopped(Event.OUTSIDE, now, "checkout", Reason.NONE));
-        assertSaid(Tone.WARNING, new Subject.OfClient("checkout"));
+        assertSaid(Severity.WARNING, new Subject.OfClient("checkout"));
         assertThat(client("checkout").isHere()).isFalse();
     }
 
@@ -91,7 +91,7 @@ final class ClientsTest extends EventsByHand {
         connect("kcat", 1, 7);
         emit(new Event.TimeChanged(Event.OUTSIDE, now, true, 1));
         emit(new Event.ClientHungUp(1, now, 7, "kcat", true));
-        assertSaid(Tone.WARNING, KCAT);
+        assertSaid(Severity.WARNING, KCAT);
     }
 
     @Test
@@ -134,7 +134,7 @@ final class ClientsTest extends EventsByHand {
         emit(new Event.ReadReplicaNamed(1, now, "kitchen", "orders", 0, 3));
         assertThat(client("kitchen").readReplicas())
                 .isEqualTo(Map.of(new TopicPartition("orders", 0), 3));
-        assertSaid(Tone.PLAIN, new Subject.OfClient("kitchen"));
+        assertSaid(Severity.PLAIN, new Subject.OfClient("kitchen"));
         emit(new Event.ReadReplicaNamed(1, now, "nobody", "orders", 0, 3));
         assertThat(projector.snapshot().client("nobody")).isNull();
     }
@@ -171,7 +171,7 @@ final class ClientsTest extends EventsByHand {
         }
         int lines = projector.snapshot().activity().size();
         connect("one more", 1, 1_000);
-        assertSaid(Tone.WARNING, new Subject.OfCluster());
+        assertSaid(Severity.WARNING, new Subject.OfCluster());
         connect("and another", 1, 1_001);
         assertThat(projector.snapshot().clients()).hasSize(SnapshotLimits.CLIENTS_MAX);
         assertThat(projector.snapshot().activity()).hasSize(lines + 1);

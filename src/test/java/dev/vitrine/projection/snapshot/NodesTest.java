@@ -12,7 +12,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import org.junit.jupiter.api.Test;
 
@@ -29,11 +29,11 @@ final class NodesTest extends EventsByHand {
         return Objects.requireNonNull(projector.snapshot().partition("orders", 0));
     }
 
-    private Tone tone(Subject about) {
+    private Severity severity(Subject about) {
         return projector.snapshot().activity().stream()
                 .filter(line -> line.about().equals(about))
                 .reduce((_, last) -> last)
-                .map(ActivityLine::tone)
+                .map(ActivityLine::severity)
                 .orElseThrow();
     }
 
@@ -41,10 +41,10 @@ final class NodesTest extends EventsByHand {
     void aFencedBrokerIsMarkedAndInTheStory() {
         fence(2);
         assertThat(node(2).fenced()).isTrue();
-        assertThat(tone(new Subject.OfNode(2))).isEqualTo(Tone.WARNING);
+        assertThat(severity(new Subject.OfNode(2))).isEqualTo(Severity.WARNING);
         emit(new Event.BrokerFencingChanged(1, now, 2, 2, false, false));
         assertThat(node(2).fenced()).isFalse();
-        assertThat(tone(new Subject.OfNode(2))).isEqualTo(Tone.GOOD);
+        assertThat(severity(new Subject.OfNode(2))).isEqualTo(Severity.GOOD);
         emit(new Event.BrokerRegistered(1, now, 2, 9, "localhost", 1, ""));
         assertThat(node(2).fenced()).as("as each registration begins").isTrue();
         emit(new Event.BrokerFencingChanged(1, now, 2, 9, false, false));
@@ -70,27 +70,27 @@ final class NodesTest extends EventsByHand {
     void damageOnADiskIsWorseThanTheTornEndThatACrashLeaves() {
         Reason damage = new Reason.LogDamaged(Reason.Damage.CHECKSUM, 0, 0);
         emit(new Event.LogCut(2, now, "orders", 0, "0.log", 100, 5, 9, damage, true));
-        assertThat(tone(new Subject.OfNode(2))).isEqualTo(Tone.WARNING);
+        assertThat(severity(new Subject.OfNode(2))).isEqualTo(Severity.WARNING);
         emit(new Event.LogCut(2, now, "orders", 0, "0.log", 100, 5, 9, damage, false));
-        assertThat(tone(new Subject.OfNode(2))).isEqualTo(Tone.BAD);
+        assertThat(severity(new Subject.OfNode(2))).isEqualTo(Severity.BAD);
     }
 
     @Test
     void aConnectionThatANodeClosesIsInTheStory() {
         emit(new Event.FrameRefused(3, now, 7, new Reason.FrameLengthInvalid(200, 100)));
-        assertThat(tone(new Subject.OfNode(3))).isEqualTo(Tone.WARNING);
+        assertThat(severity(new Subject.OfNode(3))).isEqualTo(Severity.WARNING);
     }
 
     @Test
-    void theStoryTellsGoodNewsOfAPartitionFromBad() {
+    void activityDistinguishesGoodAndBadChangesOfAPartition() {
         partition(List.of(1, 2), 1, 0, Reason.NONE);
-        assertThat(tone(ORDERS_0)).isEqualTo(Tone.WARNING);
+        assertThat(severity(ORDERS_0)).isEqualTo(Severity.WARNING);
         partition(ALL, 1, 0, Reason.NONE);
-        assertThat(tone(ORDERS_0)).isEqualTo(Tone.GOOD);
+        assertThat(severity(ORDERS_0)).isEqualTo(Severity.GOOD);
         partition(ALL, -1, 1, Reason.NONE);
-        assertThat(tone(ORDERS_0)).isEqualTo(Tone.BAD);
+        assertThat(severity(ORDERS_0)).isEqualTo(Severity.BAD);
         partition(ALL, 2, 2, Reason.NONE);
-        assertThat(tone(ORDERS_0)).isEqualTo(Tone.GOOD);
+        assertThat(severity(ORDERS_0)).isEqualTo(Severity.GOOD);
     }
 
     @Test
@@ -232,10 +232,10 @@ final class NodesTest extends EventsByHand {
     @Test
     void aFaultIsAWarningAndItsRepairGoodNews() {
         emit(new Event.FaultInjected(Event.OUTSIDE, now, "slow-disk 2 50"));
-        assertThat(tone(new Subject.OfNode(2))).isEqualTo(Tone.WARNING);
+        assertThat(severity(new Subject.OfNode(2))).isEqualTo(Severity.WARNING);
 
         emit(new Event.FaultInjected(Event.OUTSIDE, now, "mend-disk 2"));
-        assertThat(tone(new Subject.OfNode(2))).isEqualTo(Tone.GOOD);
+        assertThat(severity(new Subject.OfNode(2))).isEqualTo(Severity.GOOD);
     }
 
     @Test

@@ -27,26 +27,26 @@ final class TransactionsFoldTest {
 
     @BeforeEach
     void createTopic() {
-        tell(new Event.TopicCreated(1, nowMs, "orders", "id", Map.of()));
-        tell(new Event.PartitionChanged(1, nowMs, "orders", 0, List.of(1), List.of(1), 1, 0, 0));
-        tell(new Event.ReplicaOpened(1, nowMs, "orders", 0, 0, 0, 0, List.of()));
+        emit(new Event.TopicCreated(1, nowMs, "orders", "id", Map.of()));
+        emit(new Event.PartitionChanged(1, nowMs, "orders", 0, List.of(1), List.of(1), 1, 0, 0));
+        emit(new Event.ReplicaOpened(1, nowMs, "orders", 0, 0, 0, 0, List.of()));
     }
 
-    private void tell(Event event) {
+    private void emit(Event event) {
         projector.apply(event);
         nowMs++;
     }
 
     private void append(long offset) {
-        tell(new Event.RecordsAppended(1, nowMs, "orders", 0, offset, offset, 0, 1, 100));
+        emit(new Event.RecordsAppended(1, nowMs, "orders", 0, offset, offset, 0, 1, 100));
     }
 
     private void commitTo(long highWatermark) {
-        tell(new Event.HighWatermarkMoved(1, nowMs, "orders", 0, highWatermark));
+        emit(new Event.HighWatermarkMoved(1, nowMs, "orders", 0, highWatermark));
     }
 
     private void transaction(long producer, long first, long marker, boolean committed) {
-        tell(
+        emit(
                 new Event.LogTransactionChanged(
                         1,
                         nowMs,
@@ -92,7 +92,7 @@ final class TransactionsFoldTest {
         transaction(SHOP, 0, 1, true);
         append(2);
         transaction(BAR, 2, LogTransaction.OPEN, false);
-        tell(new Event.LogTruncated(1, nowMs, "orders", 0, 1, 3));
+        emit(new Event.LogTruncated(1, nowMs, "orders", 0, 1, 3));
 
         assertThat(log().transactions())
                 .containsExactly(new LogTransaction(SHOP, 0, LogTransaction.OPEN, false));
@@ -114,7 +114,7 @@ final class TransactionsFoldTest {
     private void state(int node, TransactionState state, Reason why) {
         Map<String, List<Integer>> partitions =
                 state == TransactionState.ONGOING ? Map.of("orders", List.of(0)) : Map.of();
-        tell(new Event.TransactionChanged(node, nowMs, "shop-1", SHOP, 0, state, partitions, why));
+        emit(new Event.TransactionChanged(node, nowMs, "shop-1", SHOP, 0, state, partitions, why));
     }
 
     @Test
@@ -144,7 +144,7 @@ final class TransactionsFoldTest {
                         "the transaction of shop-1 is aborted: it was open for longer than"
                                 + " transaction.timeout.ms = 1000");
 
-        tell(new Event.TransactionalIdExpired(2, nowMs, "shop-1"));
+        emit(new Event.TransactionalIdExpired(2, nowMs, "shop-1"));
         assertThat(projector.snapshot().transactions()).isEmpty();
     }
 }

@@ -151,7 +151,7 @@ final class ClassroomStageTest {
         script.producer("shop", "orders", Map.of());
         script.grow("orders", 0, 2);
         List<Shape> shapes = draw(440, new Subject.OfClient("shop")).shapes();
-        assertThat(shapes.stream().dropWhile(each -> !(each instanceof Shape.Veiled)))
+        assertThat(shapes.stream().dropWhile(each -> !(each instanceof Shape.Translucent)))
                 .anyMatch(each ->
                         each instanceof Shape.Label label && label.text().equals("orders-0"));
     }

@@ -69,7 +69,7 @@ final class ClusterScriptTest {
     }
 
     @Test
-    void whatIsImpossibleIsToldOnlyByThatName() {
+    void impossibleEventsAreEmittedOnlyWhenMarkedAsImpossible() {
         Event past = new Event.HighWatermarkMoved(1, script.nowMs(), "orders", 0, 20);
         assertRefused(() -> script.emit(past), "its log ends at 12");
         assertThat(violated(script.snapshot())).isEmpty();
@@ -98,7 +98,7 @@ final class ClusterScriptTest {
     }
 
     @Test
-    void aNodeThatIsDownTellsNothingAndFindsItsLogWhenItIsBack() {
+    void nodeThatIsDownEmitsNothingAndFindsItsLogWhenItIsBack() {
         script.end(1, Event.Ending.KILLED);
         assertRefused(() -> script.append(1, "orders", 0, 12, 12, 4), "the node is down");
         script.partition("orders", 0, List.of(2, 3), 2);

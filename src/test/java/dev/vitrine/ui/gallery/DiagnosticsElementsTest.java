@@ -146,7 +146,7 @@ final class DiagnosticsElementsTest {
     }
 
     @Test
-    void whileNothingIsSelectedItTellsOfTheLastElection() {
+    void withoutASelectionItExplainsTheLastElection() {
         Exhibit exhibit = exhibit("why-leader");
         WhyView view = new WhyView();
         Drawing unasked = draw(view, exhibit, null, 1_000, 300);

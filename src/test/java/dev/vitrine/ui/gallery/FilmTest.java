@@ -228,7 +228,7 @@ final class FilmTest {
 
     @ParameterizedTest
     @EnumSource(FilmKind.class)
-    void aFolderThatIsNotThereIsSaid(FilmKind kind, @TempDir Path folder) {
+    void missingFolderIsReported(FilmKind kind, @TempDir Path folder) {
         Path file = folder.resolve("nowhere").resolve("run" + kind.ending());
         assertThatThrownBy(() -> filming(plan(kind), Theme.DARK, _ -> {}).into(file))
                 .isInstanceOf(NoSuchFileException.class);

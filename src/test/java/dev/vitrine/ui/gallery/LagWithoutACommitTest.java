@@ -99,7 +99,7 @@ class LagWithoutACommitTest {
     }
 
     @Test
-    void nothingCommittedIsSaidEverywhere() {
+    void everyViewShowsThatNothingIsCommitted() {
         Drawing stage = draw(new StageLayout());
         assertThat(element(stage, "group-billing").tip())
                 .endsWith("lag –, no offset committed yet");

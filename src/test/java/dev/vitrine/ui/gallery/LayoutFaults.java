@@ -71,8 +71,8 @@ final class LayoutFaults {
     static List<Shape> flat(List<Shape> shapes) {
         return shapes.stream()
                 .flatMap(shape ->
-                        (shape instanceof Shape.Veiled veiled
-                                        ? flat(veiled.shapes())
+                        (shape instanceof Shape.Translucent translucent
+                                        ? flat(translucent.shapes())
                                         : List.of(shape))
                                 .stream())
                 .toList();

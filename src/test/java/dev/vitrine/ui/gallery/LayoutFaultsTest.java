@@ -62,7 +62,7 @@ class LayoutFaultsTest {
     @Test
     void aBadgeMaySitOnAnEdgeAndATextMayBeDimmed() {
         shapes.addAll(List.of(plate(new Box(85, 50, 50, 20)), text(90, 52)));
-        shapes.add(new Shape.Veiled(0.5, List.of(plate(CARD))));
+        shapes.add(new Shape.Translucent(0.5, List.of(plate(CARD))));
 
         assertThat(faults()).isEmpty();
     }
@@ -80,7 +80,7 @@ class LayoutFaultsTest {
     @Test
     void findsTextsThatOverlapAlsoWhileOneFades() {
         shapes.add(text(58, 20));
-        shapes.add(new Shape.Veiled(0.5, List.of(text(15, 30))));
+        shapes.add(new Shape.Translucent(0.5, List.of(text(15, 30))));
 
         assertThat(faults()).containsExactly(Kind.TEXTS_OVERLAP, Kind.TEXTS_OVERLAP);
     }

@@ -79,7 +79,7 @@ class LogsElementsTest {
     }
 
     @Test
-    void uncleanElectionIsToldAsTheMockUpTellsIt() {
+    void uncleanElectionIsDescribedAsInTheMockUp() {
         Drawing drawing = draw("unclean-election");
         assertThat(count(drawing, "ghost-2-", "LOST")).isEqualTo(8);
         assertThat(drawing.labels()).extracting(Shape.Label::text).contains("LOST", "epoch 6");

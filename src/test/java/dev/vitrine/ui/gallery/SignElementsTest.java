@@ -197,7 +197,7 @@ class SignElementsTest {
     }
 
     @Test
-    void recordsThatAreLostOrCutOffAreTold() {
+    void lostAndTruncatedRecordsAreShown() {
         ClusterScript script = leaderDiedAhead();
         assertThat(replica(stage(ZoomLevel.LANES, script), 1).text()).contains("LOST");
         assertThat(replica(stage(ZoomLevel.ROWS, script), 1).text()).contains("LOST");

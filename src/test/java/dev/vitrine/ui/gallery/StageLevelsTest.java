@@ -281,14 +281,14 @@ class StageLevelsTest {
         draw(stage, EVERYDAY, 1_000);
         stage.zoom(-1);
         for (long frameMs = 2_000; frameMs <= 2_600; frameMs += 20) {
-            long veiled =
+            long translucent =
                     draw(stage, EVERYDAY, frameMs).shapes().stream()
-                            .filter(Shape.Veiled.class::isInstance)
-                            .map(Shape.Veiled.class::cast)
+                            .filter(Shape.Translucent.class::isInstance)
+                            .map(Shape.Translucent.class::cast)
                             .filter(each ->
                                     each.shapes().stream().anyMatch(Shape.Label.class::isInstance))
                             .count();
-            assertThat(veiled).isLessThanOrEqualTo(1);
+            assertThat(translucent).isLessThanOrEqualTo(1);
         }
     }
 

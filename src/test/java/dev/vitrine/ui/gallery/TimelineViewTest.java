@@ -265,7 +265,7 @@ class TimelineViewTest {
     }
 
     @Test
-    void mermaidTellsTheStretchInOrder() {
+    void mermaidListsTheTimeRangeInOrder() {
         draw(exhibit("failover"));
         String mermaid = view.mermaid();
         assertIsMermaid(mermaid);

@@ -107,7 +107,7 @@ class WireViewTest {
     }
 
     @Test
-    void whatChangedSinceThePreviousRequestIsSaidInWords() {
+    void changesSinceThePreviousRequestAreDescribedInWords() {
         Exhibit difference = exhibit("difference");
         Drawing drawing = Canned.draw(difference.source().get(), difference, 1_200, 420);
         List<DrawnElement> changes =

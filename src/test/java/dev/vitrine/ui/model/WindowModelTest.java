@@ -97,7 +97,7 @@ final class WindowModelTest {
     }
 
     @Test
-    void partitionTellsWhoLedBeforeAndInWhichEpoch() {
+    void partitionShowsItsFormerLeadersAndTheirEpochs() {
         WindowModel model = Canned.showing("healthy", "leader-killed", "failed-over");
         Inspection orders1 = Canned.inspection(model, new Subject.OfPartition("orders", 1));
         assertThat(orders1.title()).isEqualTo("orders-1");
@@ -166,7 +166,7 @@ final class WindowModelTest {
     }
 
     @Test
-    void whoMayLeadWhenNobodyIsInSyncIsSaid() {
+    void eligibleLeaderReplicasAreShown() {
         Projector projector = new Projector();
         WindowModel model = new WindowModel();
         projector.apply(new Event.TopicCreated(1, 1, "t", "id", Map.of()));
@@ -210,7 +210,7 @@ final class WindowModelTest {
     }
 
     @Test
-    void brokerTellsWhatItLeadsAndFollows() {
+    void brokerShowsWhatItLeadsAndFollows() {
         WindowModel model = Canned.showing("failed-over");
         Inspection dead = Canned.inspection(model, new Subject.OfNode(2));
         assertThat(Canned.detail(dead, "State")).startsWith("killed | for ");
@@ -228,7 +228,7 @@ final class WindowModelTest {
     }
 
     @Test
-    void groupTellsMembersAndLag() {
+    void groupShowsMembersAndLag() {
         Inspection billing =
                 Canned.inspection(Canned.showing("healthy"), new Subject.OfGroup("billing"));
         assertThat(Canned.detail(billing, "Protocol")).isEqualTo("consumer | uniform");
@@ -297,7 +297,8 @@ final class WindowModelTest {
         assertThat(story.shown()).isNotEmpty();
         assertThat(story.shown())
                 .allMatch(line ->
-                        line.tone() == Snapshot.Tone.BAD || line.tone() == Snapshot.Tone.WARNING);
+                        line.severity() == Snapshot.Severity.BAD
+                                || line.severity() == Snapshot.Severity.WARNING);
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.Projector;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.theme.Ink;
@@ -36,7 +36,7 @@ final class ActivityPanelTest {
                         "orders",
                         "",
                         Map.of()));
-        assertThat(projector.snapshot().activity().getFirst().tone()).isEqualTo(Tone.GOOD);
+        assertThat(projector.snapshot().activity().getFirst().severity()).isEqualTo(Severity.GOOD);
         Label sign =
                 Fx.on(() -> {
                     WindowModel model = new WindowModel();

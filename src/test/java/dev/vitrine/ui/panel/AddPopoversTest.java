@@ -113,7 +113,7 @@ class AddPopoversTest {
     }
 
     @Test
-    void whatFailsIsSaidInTheFormAndCanBeTriedAgain() {
+    void failureIsShownInTheFormAndCanBeRetried() {
         Fx.on(() -> openTopic() && submit("#add-topic"));
         Fx.on(() -> cluster.answer.completeExceptionally(new CompletionException("No.", null)));
         assertThat(Fx.on(() -> text("#add-topic-refusal"))).isEqualTo("No.");

@@ -232,7 +232,7 @@ final class LessonListTest {
     }
 
     @Test
-    void whatIsWrongInAFileIsSaidWithItsLine() {
+    void errorInAFileIsShownWithItsLine() {
         Catalogue broken =
                 new Catalogue(
                         List.of(

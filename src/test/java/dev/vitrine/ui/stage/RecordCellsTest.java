@@ -209,7 +209,7 @@ class RecordCellsTest {
                 Stages.draw(exhibit.source().get(), exhibit, exhibit.width(), exhibit.height());
         List<Shape> shapes = drawing.shapes();
         int dimmed = 0;
-        while (!(shapes.get(dimmed) instanceof Shape.Veiled)) {
+        while (!(shapes.get(dimmed) instanceof Shape.Translucent)) {
             dimmed++;
         }
         assertThat(indexOf(shapes, "Broker 1")).isLessThan(dimmed);

@@ -6,7 +6,7 @@ import static dev.vitrine.text.Texts.sentence;
 import dev.vitrine.projection.cause.CauseChain;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Metrics.Metric;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
@@ -36,7 +36,7 @@ final class MetricCells {
     }
 
     private static String value(Metric metric) {
-        return switch (metric.tone()) {
+        return switch (metric.severity()) {
             case BAD -> "× " + MetricFormat.of(metric);
             case WARNING -> "! " + MetricFormat.of(metric);
             case PLAIN, GOOD -> MetricFormat.of(metric);
@@ -47,13 +47,13 @@ final class MetricCells {
     static void cell(TextCanvas canvas, Metric metric, double x, double y, double width) {
         Box box = new Box(x, y - HEIGHT / 2, width, HEIGHT);
         Ink ink =
-                switch (metric.tone()) {
+                switch (metric.severity()) {
                     case BAD -> Ink.DANGER_TEXT;
                     case WARNING -> Ink.WARNING_TEXT;
                     case PLAIN, GOOD -> Ink.TEXT;
                 };
-        if (metric.tone() == Tone.BAD || metric.tone() == Tone.WARNING) {
-            Ink edge = metric.tone() == Tone.BAD ? Ink.DANGER : Ink.WARNING;
+        if (metric.severity() == Severity.BAD || metric.severity() == Severity.WARNING) {
+            Ink edge = metric.severity() == Severity.BAD ? Ink.DANGER : Ink.WARNING;
             canvas.drawing.add(
                     new Shape.Plate(box, 5, TextCanvas.GROUND, Tint.of(edge), 1, Shape.Dash.SOLID));
         }
@@ -73,7 +73,7 @@ final class MetricCells {
                                 "metric-" + metric.name(),
                                 DrawnElement.Role.BADGE,
                                 metric.name() + " " + MetricFormat.of(metric),
-                                metric.tone().name(),
+                                metric.severity().name(),
                                 tip(canvas, metric),
                                 box)
                         .with(metric.change() < 0 ? null : new WhyLink(metric.change())));

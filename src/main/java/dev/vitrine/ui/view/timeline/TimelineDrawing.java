@@ -5,7 +5,7 @@ import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
-import dev.vitrine.projection.snapshot.Snapshot.Tone;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.Timeline.Beats;
 import dev.vitrine.ui.draw.Box;
@@ -186,11 +186,11 @@ final class TimelineDrawing {
     private void mark(List<ActivityLine> lines, double y) {
         ActivityLine worst = lines.getFirst();
         for (ActivityLine line : lines) {
-            worst = line.tone().compareTo(worst.tone()) > 0 ? line : worst;
+            worst = line.severity().compareTo(worst.severity()) > 0 ? line : worst;
         }
         double x = axis.x(lines.getFirst().atMs());
         Ink ink =
-                switch (worst.tone()) {
+                switch (worst.severity()) {
                     case PLAIN -> Ink.ACCENT;
                     case GOOD -> Ink.GOOD;
                     case WARNING -> Ink.WARNING;
@@ -198,7 +198,7 @@ final class TimelineDrawing {
                 };
         drawing.add(new Shape.Dot(x, y, 3.5, Tint.of(ink), GROUND, 5));
         String words = lines.size() == 1 ? worst.text() : lines.size() + "× " + worst.text();
-        Ink text = worst.tone() == Tone.BAD ? Ink.DANGER_TEXT : Ink.MUTED;
+        Ink text = worst.severity() == Severity.BAD ? Ink.DANGER_TEXT : Ink.MUTED;
         boolean written =
                 labels.write(x + 7, y - TimelineLifelines.LABEL_RISE, words, TextStyle.SMALL, text);
         if (!written && lines.size() > 1) {
@@ -223,7 +223,7 @@ final class TimelineDrawing {
                 "mark-" + lines.getFirst().seq(),
                 DrawnElement.Role.BADGE,
                 words,
-                worst.tone().name(),
+                worst.severity().name(),
                 tip.toString(),
                 new Box(x - 6, y - 6, 12, 12),
                 worst.about() instanceof Subject.OfCluster ? null : worst.about());

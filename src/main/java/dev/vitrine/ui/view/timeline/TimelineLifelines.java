@@ -89,7 +89,7 @@ final class TimelineLifelines {
                 switch (row.kind()) {
                     case NODE -> node(row, y);
                     case CLIENT -> client(row, y);
-                    case GROUP -> plain(row, y, firstToldMs(row.subject()), (double) input.nowMs());
+                    case GROUP -> plain(row, y, firstSeenMs(row.subject()), (double) input.nowMs());
                 };
         drawing.add(
                 new DrawnElement(
@@ -139,7 +139,7 @@ final class TimelineLifelines {
             return disconnected();
         }
         double end = client.isHere() ? input.nowMs() : client.goneAtMs();
-        plain(row, y, firstToldMs(row.subject()), end);
+        plain(row, y, firstSeenMs(row.subject()), end);
         if (!client.isHere()) {
             gone(y, end, axis.toMs(), say("disconnected"), Ink.MUTED);
             return disconnected();
@@ -149,7 +149,7 @@ final class TimelineLifelines {
 
     /// The time of the first event about a subject. If old events are no longer kept, the lifeline
     /// starts at the left edge.
-    private double firstToldMs(Subject subject) {
+    private double firstSeenMs(Subject subject) {
         List<ActivityLine> story = snapshot.activity();
         if (story.isEmpty() || story.getFirst().seq() > 0) {
             return axis.fromMs();

@@ -109,7 +109,7 @@ class GroupsViewTest {
     }
 
     @Test
-    void looksTellTheStatesApartWithoutColour() {
+    void statesLookDifferentWithoutColour() {
         assertThat(looks(draw("consumer-protocol")))
                 .contains(Shape.Look.SOLID, Shape.Look.HATCHED, Shape.Look.OPEN);
         assertThat(looks(draw("paused-member"))).contains(Shape.Look.BARRED);

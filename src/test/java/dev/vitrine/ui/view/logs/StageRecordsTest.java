@@ -127,7 +127,7 @@ class StageRecordsTest {
     }
 
     @Test
-    void aNewRecordIsReadAfterAPauseAndTellsTheStage() {
+    void newRecordIsReadAfterAPauseAndTheStageIsNotified() {
         EpochStart first = new EpochStart(0, 0);
         show(partition(3, log(3, 10, first)));
         long version = records.version();
