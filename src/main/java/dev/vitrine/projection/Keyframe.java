@@ -15,11 +15,11 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/// A fold as it was at a moment, from which one can go on from there any number of times.
+/// A saved state of a fold. The fold can continue from it any number of times.
 ///
-/// Java's own serialization copies it, with all their fields and whatever points where, so that no
-/// fold has to be able to copy itself and none can forget a field. What cannot change, events and
-/// the parts of snapshots, is not copied but shared.
+/// It is a deep copy, made with Java's serialization. So no fold needs code to copy itself, and
+/// none can forget a field. Events and the parts of snapshots are immutable, so they are shared and
+/// not copied.
 public final class Keyframe<F extends Copyable> {
     private static final String JDK_LISTS = "java.util.ImmutableCollections$";
 
@@ -31,7 +31,7 @@ public final class Keyframe<F extends Copyable> {
         this.shared = shared;
     }
 
-    /// How many bytes it takes besides what it shares.
+    /// Its size in bytes, without the shared objects.
     public int size() {
         return bytes.length;
     }
@@ -48,7 +48,7 @@ public final class Keyframe<F extends Copyable> {
         }
     }
 
-    /// The fold as it was.
+    /// A new copy of the saved fold.
     @SuppressWarnings("unchecked") // What was written is an F.
     public F restore() {
         try (Reader reader = new Reader(new ByteArrayInputStream(bytes), shared)) {
@@ -58,7 +58,7 @@ public final class Keyframe<F extends Copyable> {
         }
     }
 
-    /// Stands for what is shared.
+    /// Replaces a shared object in the serialized bytes.
     private record Shared(int index) implements Serializable {}
 
     private static boolean isShared(Object part) {

@@ -29,10 +29,10 @@ import java.util.List;
 import java.util.Map;
 
 /// Folds events into snapshots. The same events in the same order give equal snapshots, so the live
-/// view and a look into the past are one method.
+/// view and the past use the same code.
 ///
-/// Owned by one thread. [#apply] costs a look-up or two; [#snapshot] rebuilds only what changed
-/// since the last one and is meant to be called once a pulse.
+/// Owned by one thread. [#apply] costs a look-up or two. [#snapshot] rebuilds only what changed
+/// since the last call, and is meant to be called once for each frame.
 public final class Projector implements Copyable {
     private final ActivityLog activity = new ActivityLog();
     private final NodesFold nodes = new NodesFold(activity);
@@ -210,8 +210,8 @@ public final class Projector implements Copyable {
         return diagnostics.violated();
     }
 
-    /// Whether the events from now on come in the order in which they happened, and none is left
-    /// out; invariants are not checked by others.
+    /// Sets whether the next events are complete and in their true order. Only then are invariants
+    /// checked.
     public void inOrder(boolean now) {
         diagnostics.inOrder(now);
     }
@@ -242,7 +242,7 @@ public final class Projector implements Copyable {
                 diagnostics.view(nodes.controller(), atMs));
     }
 
-    /// Those of the partitions named that exist.
+    /// The named partitions that exist.
     private List<TopicPartition> known(Map<String, List<Integer>> named) {
         List<TopicPartition> known = new ArrayList<>();
         named.forEach((topic, numbers) -> {

@@ -9,37 +9,38 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What led to a change: the chain of its main causes, back to where it began, and the other causes
-/// that are known.
+/// What led to a change: the chain of its main causes, back to the first one, and the other known
+/// causes.
 ///
 /// @param links the change first, its root last; at most [#LINKS_MAX]
-/// @param end what stands at the chain's end
+/// @param end why the chain ends
 /// @param others at most [#OTHERS_MAX]
 public record CauseChain(List<ClusterChange> links, End end, List<Other> others) {
     public static final int LINKS_MAX = 6;
     public static final int OTHERS_MAX = 4;
 
     public enum End {
-        /// The last link is where it began.
+        /// The last link is the first cause.
         ROOT,
         /// The cause of the last link is unknown.
         UNKNOWN,
         /// The cause is no longer kept.
         FORGOTTEN,
-        /// There is more than is shown.
+        /// The chain is longer than what is shown.
         LONGER,
-        /// What led to the last link stands in another chain.
+        /// The cause of the last link is in another chain.
         MET
     }
 
     /// Another cause of a link, and the chain that led to it.
     ///
-    /// @param of which link it led to, counted over the main chain and then the others in order
+    /// @param of the index of the link that it caused, counted over the main chain and then the
+    ///   others in order
     public record Other(int of, List<ClusterChange> links, End end) {}
 
     private record Chain(List<ClusterChange> links, End end) {}
 
-    /// The chain of what happened last to something; null when nothing is kept of it.
+    /// The chain of a subject's last change; null when no change of it is kept.
     ///
     /// @param changes as in a snapshot
     public static @Nullable CauseChain ofLast(List<ClusterChange> changes, Subject subject) {
@@ -51,7 +52,7 @@ public record CauseChain(List<ClusterChange> links, End end, List<Other> others)
         return null;
     }
 
-    /// The chain of what a line of the story tells; null when it is not kept or has no causes.
+    /// The chain of an activity line; null when its change is not kept or has no causes.
     public static @Nullable CauseChain of(List<ClusterChange> changes, ActivityLine line) {
         for (int i = changes.size() - 1; i >= 0; i--) {
             ClusterChange each = changes.get(i);
@@ -65,7 +66,7 @@ public record CauseChain(List<ClusterChange> links, End end, List<Other> others)
         return null;
     }
 
-    /// The causes of one happening.
+    /// The causes of one change.
     public static CauseChain of(List<ClusterChange> changes, ClusterChange first) {
         Chain main = follow(changes, first, List.of());
         List<ClusterChange> shown = new ArrayList<>(main.links);
@@ -109,7 +110,7 @@ public record CauseChain(List<ClusterChange> links, End end, List<Other> others)
         }
     }
 
-    /// The happening of that number, null when it is no longer kept.
+    /// The change with this number; null when it is no longer kept.
     public static @Nullable ClusterChange find(List<ClusterChange> changes, long seq) {
         if (changes.isEmpty()) {
             return null;

@@ -68,7 +68,7 @@ final class ChangeLog implements Copyable {
         return seq;
     }
 
-    /// Says what the newest change did.
+    /// Sets the effect of the newest change.
     void effect(ChangeEffect effect) {
         ring.replace(ring.nextSeq() - 1, change -> change.withEffect(effect));
     }
@@ -78,8 +78,8 @@ final class ChangeLog implements Copyable {
         newest.put(key, ring.nextSeq() - 1);
     }
 
-    /// Gives the next change a key, whatever it will be: what is searched after this key comes
-    /// after this moment.
+    /// Gives the next change a key, whatever that change is. A search from this key on then starts
+    /// at this moment.
     void markNext(ChangeKey key) {
         newest.put(key, ring.nextSeq());
     }
@@ -88,7 +88,7 @@ final class ChangeLog implements Copyable {
         newest.remove(key);
     }
 
-    /// Adds one with all its causes, the main one first.
+    /// Adds a change with all its causes, the main one first.
     ///
     /// @param causes none when they are unknown
     /// @return its number

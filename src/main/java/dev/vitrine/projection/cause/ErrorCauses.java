@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Causes of the errors that clients are answered.
+/// Causes of the errors that clients receive.
 final class ErrorCauses implements Copyable {
     /// The same error again is a new change only after this time.
     private static final long SAME_ERROR_MS = 5_000;
 
-    /// Kinds of errors, and of requests, by client that are remembered.
+    /// How many kinds of errors and of requests are remembered, counted for each client.
     private static final int ERRORS_MAX = 1_000;
 
     private static final String MIN_ISR = SettingsFold.MIN_INSYNC_REPLICAS;
@@ -106,8 +106,8 @@ final class ErrorCauses implements Copyable {
         return false;
     }
 
-    /// The partitions that a request names. One that names a topic by an id that its broker has
-    /// forgotten is taken to be about what the client asked for last.
+    /// The partitions that a request names. If its broker no longer knows the topic id, they are
+    /// those of the client's last request.
     private Map<String, List<Integer>> about(Event.RequestReceived request) {
         RequestKey key = new RequestKey(request.clientId(), request.api());
         if (request.partitions().isEmpty()) {
@@ -184,7 +184,7 @@ final class ErrorCauses implements Copyable {
                 : now.replicas().stream().filter(broker -> !now.isr().contains(broker)).toList();
     }
 
-    /// The limit that was not kept, if any.
+    /// The limit that was exceeded, if any.
     private Reason why(Row row, Target target) {
         String topic = target.topic();
         return switch (row) {

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// For each error that a client may be answered: the changes that explain it.
+/// For each error that a client may receive: the changes that explain it.
 ///
-/// No change explains an error that is not here. One that is in several rows is explained by the
-/// first row that finds a change.
+/// An error that is not in the table has no explanation. If an error is in several rows, the first
+/// row that finds a change explains it.
 final class ErrorTable {
     /// What a request was about, as far as it is known.
     ///
@@ -27,8 +27,7 @@ final class ErrorTable {
             @Nullable TopicPartition coordinator,
             String client) {}
 
-    /// Finds the key of a change in what a request was about; null when the request says nothing of
-    /// that kind.
+    /// Finds the key of a change for the target of a request; null when the target has no such key.
     private interface KeyFinder {
         @Nullable ChangeKey of(Target target);
     }
@@ -57,7 +56,8 @@ final class ErrorTable {
         }
     }
 
-    /// Each replica that is not in sync explains the error, and so does what set the minimum.
+    /// The replicas that are out of sync explain the error, and so does the change that set the
+    /// minimum.
     record ByMissingReplicas(Errors error) implements Row {
         @Override
         public Fits fits() {
@@ -65,7 +65,7 @@ final class ErrorTable {
         }
     }
 
-    /// What set the largest batch explains the error.
+    /// The change that set the maximum batch size explains the error.
     record ByBatchLimit(Errors error) implements Row {
         @Override
         public Fits fits() {
@@ -89,8 +89,8 @@ final class ErrorTable {
                     row(Errors.FENCED_LEADER_EPOCH, LEADER),
                     row(Errors.UNKNOWN_LEADER_EPOCH, LEADER),
                     row(Errors.OFFSET_NOT_AVAILABLE, LEADER),
-                    // What lies beyond a log's end was cut off, or its leader never had it; what
-                    // lies before its start was deleted.
+                    // Offsets after a log's end were truncated, or its leader never had them.
+                    // Offsets before its start were deleted.
                     row(
                             Errors.OFFSET_OUT_OF_RANGE,
                             partition(ChangeKey.LogTruncated::new),

@@ -64,7 +64,7 @@ final class GroupCauses implements Copyable {
                 new Subject.OfMember(group, memberId),
                 clientId + " joins group " + group,
                 Reason.NONE,
-                // It comes back, or it has just been started.
+                // The client rejoins, or it has just been started.
                 changes.newest(ClusterChange.UNKNOWN, new ChangeKey.ClientStarted(clientId), left),
                 new ChangeKey.MembersChanged(group));
         changes.effect(new ChangeEffect.MemberJoined(clientId));
@@ -89,7 +89,7 @@ final class GroupCauses implements Copyable {
                 new ChangeKey.MembersChanged(e.group()));
         changes.effect(new ChangeEffect.MemberLeft(client, e.why()));
         calls(e.group());
-        // Of several members of one client nobody can tell which of them asks what.
+        // If a client has several members, the events do not show which one sent a request.
         if (!known.containsValue(client)) {
             changes.mark(new ChangeKey.MemberLeft(e.group(), client));
         }
@@ -120,7 +120,7 @@ final class GroupCauses implements Copyable {
         }
     }
 
-    /// What a group reads became another: its next assignment goes back to what became of the topic
+    /// A topic of a group changed. The cause of its next assignment is what happened to the topic
     /// since its last rebalance began.
     void topicChanged(Event.GroupTopicChanged e) {
         changes.add(

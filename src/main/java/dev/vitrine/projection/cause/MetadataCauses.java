@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /// Every node emits every change when it applies it. Only the first node that applies an offset
 /// counts. The events of a node between two [Event.MetadataApplied] belong to the second of them.
 final class MetadataCauses implements Copyable {
-    /// Changes that one record of metadata makes; there are fewer.
+    /// An upper bound for the changes that one metadata record makes.
     private static final int CHANGES_PER_RECORD_MAX = 8;
 
     private final ChangeLog changes;
@@ -102,12 +102,12 @@ final class MetadataCauses implements Copyable {
         }
     }
 
-    /// A partition as the newest record of metadata left it; null when there is none.
+    /// A partition after the newest metadata record; null when there is none.
     @Nullable PartitionChanged partition(TopicPartition id) {
         return partitions.get(id);
     }
 
-    /// How many partitions a topic has; 0 when it is not there.
+    /// How many partitions a topic has; 0 when it does not exist.
     int partitionsOf(String topic) {
         int count = 0;
         while (partitions.containsKey(new TopicPartition(topic, count))) {
@@ -137,7 +137,7 @@ final class MetadataCauses implements Copyable {
     /// The change that gave a topic its value of a setting; [ClusterChange#UNKNOWN] when it has the
     /// default.
     ///
-    /// @param brokerKey the setting's name where it is one for all topics
+    /// @param brokerKey the setting's name as a broker's default for all topics
     long setBy(String topic, String key, String brokerKey) {
         return settings.isOwn(topic, key)
                 ? changes.newest(setting(topic, key))

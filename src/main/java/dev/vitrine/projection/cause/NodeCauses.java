@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Faults, and what happens to nodes and clients: here most chains of causes begin.
+/// Faults, and changes of nodes and clients. Most chains of causes begin here.
 final class NodeCauses implements Copyable {
     private final ChangeLog changes;
     private final TreeSet<Integer> brokers = new TreeSet<>();
@@ -82,7 +82,7 @@ final class NodeCauses implements Copyable {
                 new ChangeKey.NodeEnded(e.node()));
     }
 
-    /// A pause and what ends it have events of their own.
+    /// A pause and its end have events of their own.
     void fault(Event.FaultInjected e) {
         Fault fault = FaultText.read(e.words());
         if (fault instanceof Fault.Pause || fault instanceof Fault.Resume) {
@@ -137,7 +137,7 @@ final class NodeCauses implements Copyable {
                 new ChangeKey.ClientStopped(e.client()));
     }
 
-    /// One that ends by an error of its own was not asked to stop.
+    /// A client that ends with an error was not asked to stop.
     void clientStopped(Event.ClientStopped e) {
         ChangeKey key = new ChangeKey.ClientStopped(e.client());
         long asked = changes.newest(key);

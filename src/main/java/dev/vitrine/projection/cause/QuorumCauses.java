@@ -24,7 +24,8 @@ final class QuorumCauses implements Copyable {
             case FOLLOWER -> changes.markNext(new ChangeKey.LeaderFollowed(node, e.leader()));
             case PROSPECTIVE -> {
                 long gone = leaderGone(e);
-                // After an election that nobody won the cause is the first that missed the leader.
+                // After an election without a winner, the cause is the first voter that lost
+                // contact with the leader.
                 long cause =
                         gone == ClusterChange.UNKNOWN
                                 ? changes.newest(
@@ -61,8 +62,7 @@ final class QuorumCauses implements Copyable {
         }
     }
 
-    /// What happened to the leader that a follower no longer hears: only what came after it began
-    /// to follow.
+    /// What happened to the leader that a follower lost contact with, since it began to follow.
     private long leaderGone(Event.QuorumRoleTaken e) {
         int leader =
                 switch (e.why()) {

@@ -14,7 +14,8 @@ final class Reasons {
     /// What led to a change of a partition.
     ///
     /// @param keys the newest change of these led to it; empty when it has none
-    /// @param fencing the broker whose fencing, or end of registration, is told next, -1 for none
+    /// @param fencing the broker whose fencing, or end of registration, is the next event, -1 for
+    ///   none
     /// @param otherwise the cause when there is no key
     record Cause(List<ChangeKey> keys, int fencing, long otherwise) {
         private static final Cause UNKNOWN = new Cause(List.of(), -1, ClusterChange.UNKNOWN);
@@ -52,7 +53,7 @@ final class Reasons {
             case Reason.UncleanElectionAllowed _ ->
                     Cause.setting(id, "unclean.leader.election.enable");
             case Reason.MinIsrChanged _ -> Cause.setting(id, "min.insync.replicas");
-            // Its first replica can lead again since it is in sync again.
+            // Its preferred replica can lead again, because it is back in sync.
             case Reason.LeadersBalanced _ -> Cause.of(new ChangeKey.InSyncSetChanged(id));
             case Reason.LeaderElectedUncleanly(Reason cause, boolean _) -> of(cause, id);
             case Reason.EligibleLeaderElected(Reason cause) -> of(cause, id);

@@ -50,15 +50,15 @@ import java.util.Optional;
 /// Says in one short sentence what happened last in the cluster, and why: the short form of a
 /// [CauseChain].
 ///
-/// It tells only what a beginner knows: leaders, followers, partitions and groups. Of changes
-/// within [#MOMENT_MS] it tells the most important one.
+/// It uses only terms that a beginner knows: leaders, followers, partitions and groups. Of changes
+/// within [#MOMENT_MS] it chooses the most important one.
 public final class ShortCause {
     static final long MOMENT_MS = 300;
 
     /// What happened last.
     ///
-    /// @param seq the number of the change: grows with news, and explains the whole cause in the
-    ///   view *Why?*
+    /// @param seq the number of the change: it grows with each change, and the view *Why?* shows
+    ///   its whole cause
     public record Sentence(long seq, long atMs, String text, Subject about) {}
 
     /// Gives the texts in a language.
@@ -277,7 +277,7 @@ public final class ShortCause {
 
     // ---- groups --------------------------------------------------------------------------------
 
-    /// Null when no member came or went: then the group only goes on with an earlier change.
+    /// Null when no member joined or left: then the step belongs to an earlier change.
     private @Nullable Found group(ClusterChange change, ShortCauseText effect) {
         String group = change.about() instanceof Subject.OfGroup(String name) ? name : "";
         ClusterChange member = newestMember(change);

@@ -29,7 +29,7 @@ final class TransactionCauses implements Copyable {
     /// How long a transaction is open before it explains anything. Most are shorter.
     static final long OPEN_MS = 1_000;
 
-    /// How often groups are looked at.
+    /// How often groups are checked.
     private static final long LOOK_MS = 500;
 
     private final ChangeLog changes;

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// What went wrong, from when to when.
+/// Finds incidents, with their start and end.
 ///
-/// A cluster that starts has nobody who is missing yet: brokers and partitions count from the
-/// moment on when all were there.
+/// While a cluster starts, nothing counts as missing. Brokers and partitions count from the moment
+/// when all were available.
 public final class IncidentsFold implements Copyable {
-    /// How often groups are looked at.
+    /// How often groups are checked.
     static final long LOOK_MS = 1_000;
 
     private record Key(Kind kind, Subject about) {}
@@ -40,7 +40,7 @@ public final class IncidentsFold implements Copyable {
     private List<Incident> view = List.of();
     private boolean changed;
 
-    /// Takes note of nodes, and of groups where the event is not outdated.
+    /// Applies the events of nodes, and those of groups unless they are outdated.
     public void apply(Event event, boolean outdated) {
         switch (event) {
             case Event.NodeStarted e -> {
@@ -67,7 +67,7 @@ public final class IncidentsFold implements Copyable {
         }
     }
 
-    /// Whether an event may have changed which brokers and partitions are as they should be.
+    /// Whether an event may have changed which brokers and partitions are healthy.
     public static boolean isAboutCluster(Event event) {
         return event instanceof Event.MetadataApplied
                 || event instanceof Event.NodeStarted
@@ -116,7 +116,7 @@ public final class IncidentsFold implements Copyable {
         }
     }
 
-    /// @param count none when it is not so, or not any more
+    /// @param count 0 when there is no such incident now
     private void is(Kind kind, Subject about, long fromMs, long count, long withinMs, long nowMs) {
         Key key = new Key(kind, about);
         Incident before = lasting.get(key);
@@ -136,7 +136,7 @@ public final class IncidentsFold implements Copyable {
         }
     }
 
-    /// By their beginnings.
+    /// Ordered by start.
     public List<Incident> view() {
         if (changed) {
             List<Incident> all = new ArrayList<>(over.view());

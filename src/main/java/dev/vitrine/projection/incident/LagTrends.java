@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /// Which groups fall further and further behind.
 ///
-/// The lag of a healthy group goes up and down, as it commits only now and then. So the least lag
+/// The lag of a healthy group goes up and down, as it commits only now and then. So the lowest lag
 /// of each [#SPAN_MS] counts. A group falls behind when that has grown over [#SPANS] spans, is
 /// [#RECORDS_MIN] at least, and is more than what was written during the last span: the group is
 /// more than 10 seconds late. Only a group that has committed has a lag.
@@ -23,12 +23,12 @@ final class LagTrends implements Copyable {
     static final long RECORDS_MIN = 1_000;
 
     /// @param fromMs when it began to grow
-    /// @param records the lag now; none when the group does not fall behind
+    /// @param records the lag now; 0 when the group does not fall behind
     record Growth(long fromMs, long records) {
         static final Growth NONE = new Growth(0, 0);
     }
 
-    /// @param least the least lag
+    /// @param least the lowest lag
     private record Span(long fromMs, long least) {}
 
     private static final class Trend implements Copyable {
@@ -36,7 +36,7 @@ final class LagTrends implements Copyable {
         long fromMs;
         long least = Long.MAX_VALUE;
 
-        /// All that was written until then.
+        /// The number of records that were written before the span.
         long writtenAtStart;
 
         long sinceMs;
@@ -45,7 +45,7 @@ final class LagTrends implements Copyable {
 
     private final Map<String, Trend> trends = new TreeMap<>();
 
-    /// @param isAtRest whether nobody is meant to read
+    /// @param isAtRest whether its consumers were stopped on purpose
     Growth of(GroupView group, boolean isAtRest, long nowMs) {
         long lag = group.totalLag();
         if (lag == Lag.UNKNOWN || isAtRest) {

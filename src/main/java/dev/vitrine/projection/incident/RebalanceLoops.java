@@ -18,12 +18,12 @@ import java.util.TreeMap;
 
 /// Finds groups that rebalance again and again because members drop out and come back.
 ///
-/// A rebalance counts when a member that nobody stopped dropped out, or came back. The last
-/// [#REBALANCES] of them within [#WITHIN_MS] make a loop. It is over when there was none for as
-/// long as these took, and for [#CALM_MS] at least.
+/// A rebalance counts when a member dropped out without being stopped, or came back. The last
+/// [#REBALANCES] of them within [#WITHIN_MS] make a loop. The loop ends after a time without one:
+/// as long as these took, and at least [#CALM_MS].
 ///
-/// So a group that starts is no loop however many consumers join it, nor is one whose consumers are
-/// added and removed by hand, or whose topics get partitions.
+/// So it is no loop when a group starts, when a user adds and removes consumers, or when its topics
+/// get partitions.
 public final class RebalanceLoops implements Copyable {
     static final int REBALANCES = 5;
 
@@ -33,7 +33,7 @@ public final class RebalanceLoops implements Copyable {
     static final long CALM_MS = 10_000;
 
     /// @param fromMs when the first of these rebalances began
-    /// @param rebalances none when there is no loop
+    /// @param rebalances 0 when there is no loop
     record Loop(long fromMs, int rebalances, long withinMs) {
         static final Loop NONE = new Loop(0, 0, 0);
     }
@@ -45,13 +45,13 @@ public final class RebalanceLoops implements Copyable {
         /// Clients that dropped out and are not back, at most [GroupHistory#MEMBERS_MAX].
         final Set<String> out = new HashSet<>();
 
-        /// When the last rebalances began that count.
+        /// The start times of the last rebalances that count.
         final Deque<Long> beganMs = new ArrayDeque<>();
 
         /// Whether a member dropped out or came back since the last rebalance.
         boolean called;
 
-        /// Whether the last member that went was stopped.
+        /// Whether the last member that left was stopped.
         boolean stopped;
 
         @Nullable GroupStep step;

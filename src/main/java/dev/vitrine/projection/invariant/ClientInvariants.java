@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Invariants of what clients were told: groups, commits, acknowledgements.
+/// Invariants of the answers to clients: groups, commits, acknowledgements.
 final class ClientInvariants {
     private ClientInvariants() {}
 
@@ -30,9 +30,9 @@ final class ClientInvariants {
                 new Sums());
     }
 
-    /// A classic group's leader assigns as it likes; that a partition has one owner is the promise
-    /// of Kafka's own assignors. While members join again they say themselves what they still hold,
-    /// which may be what is another's by now.
+    /// The leader of a classic group may assign freely; only Kafka's own assignors guarantee one
+    /// owner for each partition. Members that rejoin report their own partitions, which may have
+    /// another owner by now.
     private static final class OneOwner extends InvariantCheck {
         private static final TreeSet<String> ASSIGNORS =
                 new TreeSet<>(
@@ -87,13 +87,13 @@ final class ClientInvariants {
         }
     }
 
-    /// A member may seek back and commit, and an administrator may set a group back: a commit to an
-    /// earlier offset is a commit like any other. What must not be is that one that was made is not
-    /// there any more when another coordinator takes the group up. The coordinator may have died
-    /// with a newer one that it stored and told nobody of; an older one it must not find.
+    /// A commit to an earlier offset is valid: a member may seek back, and an administrator may
+    /// reset a group. But a commit must still be there when another coordinator loads the group.
+    /// The new coordinator may find a newer commit, which the old one stored and did not report
+    /// before it died. It must not find an older one.
     private static final class CommitsStay extends InvariantCheck {
-        /// Commits of a partition that are remembered; an older one that is found goes for a newer
-        /// that nobody was told of.
+        /// How many commits of a partition are remembered. A loaded commit that is older than these
+        /// counts as a newer one that was not reported.
         private static final int COMMITS_MAX = 8;
 
         private final Durability durability;
@@ -107,8 +107,8 @@ final class ClientInvariants {
             }
         }
 
-        /// A commit is known by both: coordinators' clocks may differ, so that the times say which
-        /// it is and not which is the newer.
+        /// Offset and time identify a commit. The clocks of coordinators may differ, so the times
+        /// do not show which commit is newer.
         private record Commit(long offset, long takenMs) {}
 
         CommitsStay(Durability durability) {
@@ -190,14 +190,14 @@ final class ClientInvariants {
             committed.clear();
         }
 
-        /// The partition of the log of offsets that keeps a group's.
+        /// The partition of the offsets topic that stores a group's offsets.
         private int partitionOf(String group) {
             return OffsetsTopic.partitionOf(
                     group, Math.max(1, durability.partitionsOf(OffsetsTopic.NAME)));
         }
     }
 
-    /// Nobody tells with which acks a record was acknowledged, only with which its producer runs.
+    /// No event has the acks of a record. Only the producer's setting is known.
     private static final class NothingLost extends InvariantCheck {
         private final Durability durability;
         private final TreeSet<String> waitForAll = new TreeSet<>();

@@ -38,7 +38,7 @@ final class Durability implements Copyable {
     private final SettingsFold settings;
     private final Map<TopicPartition, Known> places = new TreeMap<>();
 
-    /// By the newest event.
+    /// The partitions that lost their guarantee with the newest event.
     private final List<Broken> broken = new ArrayList<>();
 
     /// A partition that has just lost its guarantee, and why.

@@ -32,7 +32,7 @@ abstract class InvariantCheck implements Copyable {
 
     abstract void accept(Event event);
 
-    /// While events do not come in the order in which they happened nothing is checked by them.
+    /// Turns the check on or off. It is off while events are not in their true order.
     final void checks(boolean now) {
         isChecking = now;
     }
@@ -52,13 +52,13 @@ abstract class InvariantCheck implements Copyable {
         }
     }
 
-    /// From now on something is not checked.
+    /// Excludes a subject from the check, from now on.
     final void exempt(long atMs, Subject about, String words) {
         exempted++;
         exempt.add(new Exempt(atMs, words, about));
     }
 
-    /// Some events were left out: the next is compared with none.
+    /// Some events are missing, so the next one is not compared with earlier ones.
     void leftOut() {}
 
     final boolean isViolated() {

@@ -44,7 +44,7 @@ public final class InvariantsFold implements Copyable {
         changed = true;
     }
 
-    /// Whether events come in the order in which they happened, and none was left out.
+    /// Sets whether events are complete and in their true order.
     public void inOrder(boolean now) {
         if (now && inOrder) {
             return;

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 final class LogInvariants {
     private LogInvariants() {}
 
-    /// What a node told of its copy.
+    /// What a node reported about its replica.
     private static final class Copy implements Copyable {
         static final int NO_RECORD = -1;
 
@@ -26,7 +26,7 @@ final class LogInvariants {
         long end;
         long high;
 
-        /// Where the high watermark was before the newest event; -1 when nothing was told of it.
+        /// The high watermark before the newest event; -1 when none was reported.
         long highBefore = -1;
 
         boolean leads;
@@ -68,7 +68,7 @@ final class LogInvariants {
         }
     }
 
-    /// What all nodes told of one partition.
+    /// What all nodes reported about one partition.
     private static final class Copies implements Copyable {
         final Map<Integer, Copy> byNode = new TreeMap<>();
 
@@ -76,7 +76,7 @@ final class LogInvariants {
         final Map<Integer, List<Integer>> inSync = new TreeMap<>();
     }
 
-    /// All copies, told once for the rules that look at them.
+    /// All replicas, shared by the invariants that read them.
     static final class Logs implements Copyable {
         private final TopicIdentities identities;
         private final Map<TopicPartition, Copies> places = new HashMap<>();
@@ -167,7 +167,7 @@ final class LogInvariants {
             }
         }
 
-        /// Some were left out: the next is compared with none.
+        /// Some events are missing, so the next one is not compared with earlier ones.
         void forgetHighWatermarks() {
             places.values()
                     .forEach(
@@ -240,8 +240,8 @@ final class LogInvariants {
         }
     }
 
-    /// A member of the in-sync set that the leader knows may be out of it by now, or may have lost
-    /// its disk, which the controller has yet to hear.
+    /// A replica in the leader's in-sync set may have left it by now. Or it may have lost its disk,
+    /// and the controller does not know that yet.
     private static final class Committed extends OnHighWatermark {
         private final Durability durability;
 
@@ -282,8 +282,8 @@ final class LogInvariants {
         }
     }
 
-    /// Checked when a follower learns of its leader that more is committed: while it still cuts its
-    /// log back, step by step, its high watermark is only held within the log.
+    /// Checked when a follower's high watermark advances. While the follower still truncates its
+    /// log in steps, its high watermark is only limited to the log's end.
     private static final class SameLog extends OnHighWatermark {
         SameLog(Logs logs) {
             super(

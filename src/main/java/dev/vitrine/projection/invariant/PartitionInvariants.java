@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Invariants of who leads a partition.
+/// Invariants of the leaders of partitions.
 final class PartitionInvariants {
-    /// Leader epochs of one partition that are remembered for comparison; the oldest go.
+    /// How many leader epochs of a partition are kept for comparison; the oldest are dropped.
     static final int EPOCHS_MAX = 64;
 
     private PartitionInvariants() {}

@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Whether the metadata quorum keeps its promises: to vote once an epoch, and to keep what a
-/// majority has. A voter flushes before it answers, so that a loss of power does no harm; but one
-/// whose disk was wiped has forgotten its votes and its log. Nothing is promised until it has
-/// applied all that anybody had, and nothing any more when it turned out that records were lost
-/// meanwhile.
+/// Whether the metadata quorum has its guarantees: each voter votes once in an epoch, and what a
+/// majority has is kept. A voter flushes before it answers, so a power loss does no harm. But a
+/// voter with a wiped disk has lost its votes and its log. Then there is no guarantee until it has
+/// applied all records that any node had. If records were lost meanwhile, the guarantee does not
+/// return.
 final class QuorumDurability implements Copyable {
     private final TreeSet<Integer> voters = new TreeSet<>();
 
-    /// Voters that have yet to apply up to an offset.
+    /// The offset that each wiped voter must still reach.
     private final Map<Integer, Long> wiped = new TreeMap<>();
 
     private long furthest = -1;
@@ -53,7 +53,7 @@ final class QuorumDurability implements Copyable {
         return wiped.isEmpty() && !lost;
     }
 
-    /// Records that were applied are others now.
+    /// Records that were applied have been replaced by others.
     void lost() {
         lost = true;
     }

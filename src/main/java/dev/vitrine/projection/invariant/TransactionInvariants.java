@@ -19,8 +19,8 @@ final class TransactionInvariants {
         return List.of(new OneOutcome());
     }
 
-    /// A leader's marker is compared with the coordinator's decision, while the coordinator has its
-    /// markers written. At other times a marker can come from Kafka's `transactions` tool.
+    /// Compares a leader's marker with the coordinator's decision, while the coordinator writes its
+    /// markers. At other times a marker can come from Kafka's `transactions` tool.
     private static final class OneOutcome extends InvariantCheck {
         /// The decisions whose markers are being written, by producer id.
         private final Map<Long, Event.TransactionChanged> decided = new TreeMap<>();

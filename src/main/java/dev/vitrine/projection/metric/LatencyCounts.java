@@ -5,7 +5,8 @@ import dev.vitrine.projection.snapshot.Metrics.Latency;
 
 import java.util.Arrays;
 
-/// Counts durations, to a millisecond up to 32, to a sixteenth of the value above.
+/// A histogram of durations. It is exact up to 32 ms, and within a sixteenth of the value above
+/// that.
 final class LatencyCounts implements Copyable {
     private static final int EXACT = 32;
     private static final int STEPS = 16;

@@ -32,10 +32,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Kafka's metrics, worked out from the events.
+/// Kafka's metrics, computed from the events.
 ///
-/// Counts of partitions are taken anew after metadata changed; what happens often is counted as it
-/// comes.
+/// Partitions are counted again after the metadata changed. Frequent events are counted when they
+/// arrive.
 public final class MetricsFold implements Copyable {
     private static final String REPLICA = "kafka.server:type=ReplicaManager,name=%s";
     private static final String CONTROLLER = "kafka.controller:type=KafkaController,name=%s";
@@ -50,7 +50,7 @@ public final class MetricsFold implements Copyable {
 
     private static final long MINUTE_MS = 60_000;
 
-    /// Changes of a kind that are counted for a minute; more are not told apart.
+    /// How many changes of a kind are counted in a minute, at most.
     private static final int CHANGES_MAX = 10_000;
 
     private final TopicsFold topics;
@@ -74,7 +74,8 @@ public final class MetricsFold implements Copyable {
     private long requestsPerSecond;
     private boolean recount = true;
 
-    /// Whether settings were told that [SettingsFold] gets with the next [Event.MetadataApplied].
+    /// Whether settings were reported that [SettingsFold] gets with the next
+    /// [Event.MetadataApplied].
     private boolean hasNewSettings;
 
     /// Whether partitions changed since [#note].
@@ -114,7 +115,7 @@ public final class MetricsFold implements Copyable {
         switch (event) {
             case Event.PartitionChanged e -> changed(e);
             case Event.TopicCreated _, Event.ConfigChanged _ -> hasNewSettings = true;
-            // With it the causes and settings of what was told just before are known.
+            // Now the causes and settings of the events just before it are known.
             case Event.MetadataApplied _ -> {
                 recount |= hasNewSettings;
                 hasNewSettings = false;
@@ -169,7 +170,7 @@ public final class MetricsFold implements Copyable {
         requestsAtSecond = requests;
     }
 
-    /// Takes note of the values, and of what changed them.
+    /// Stores the values, and the changes that caused them.
     private void note(Controller controller, long nowMs) {
         hasChanges = false;
         count();
@@ -277,7 +278,7 @@ public final class MetricsFold implements Copyable {
         return view;
     }
 
-    /// A metric's value now, and what would be the cause if it is another than before.
+    /// A metric's current value, and the cause to use if the value has changed.
     private record Valued(
             String name,
             String mbean,
@@ -339,7 +340,7 @@ public final class MetricsFold implements Copyable {
                 "the number of active controllers, which should be 1",
                 controller.isKnown() ? 1 : 0,
                 "",
-                // A cluster that starts misses nobody yet.
+                // While a cluster starts, nothing counts as missing.
                 controller.isKnown() || elected == ClusterChange.UNKNOWN
                         ? Severity.PLAIN
                         : Severity.BAD,

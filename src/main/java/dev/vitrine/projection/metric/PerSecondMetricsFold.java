@@ -20,7 +20,7 @@ final class PerSecondMetricsFold implements Copyable {
     private final RingBuffer<Second> seconds = new RingBuffer<>(SnapshotLimits.SECONDS_MAX);
     private final RingBuffer<Second> spans = new RingBuffer<>(SnapshotLimits.SPANS_MAX);
 
-    /// By the app's clients that run.
+    /// By running client of the app.
     private final Map<String, Long> consumed = new TreeMap<>();
 
     private final LatencyCounts produce = new LatencyCounts();
@@ -55,7 +55,7 @@ final class PerSecondMetricsFold implements Copyable {
         }
     }
 
-    /// How things stand now.
+    /// The current values that are not sums over a second.
     record Gauges(
             int underReplicated, int offline, int inSync, int replicas, List<GroupView> groups) {}
 
@@ -86,19 +86,19 @@ final class PerSecondMetricsFold implements Copyable {
         } else if (api == RequestApi.FETCH) {
             fetch.add(ms);
             second.bytesOut += answer.recordBytes();
-            // The app's clients say themselves what they read.
+            // The app's clients report what they read themselves.
             if (!consumed.containsKey(answer.clientId())) {
                 second.recordsOut += answer.records();
             }
         }
     }
 
-    /// Whether the second that was counted is over: how things stand is needed then.
+    /// Whether the counted second is over. Then [#pass] needs the gauges.
     boolean isDue(long nowMs) {
         return nowMs >= endMs;
     }
 
-    /// Ends the seconds that are over. Those without an event are seconds, too.
+    /// Ends the seconds that are over, including those without an event.
     ///
     /// @return whether anything happened in the last of them
     boolean pass(long nowMs, Gauges gauges) {
@@ -187,7 +187,7 @@ final class PerSecondMetricsFold implements Copyable {
                 Collections.unmodifiableMap(lag));
     }
 
-    /// Those that are over.
+    /// The seconds that are over.
     List<Second> seconds() {
         return seconds.view();
     }

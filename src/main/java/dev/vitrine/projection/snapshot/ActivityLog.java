@@ -5,7 +5,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
 import java.util.List;
 
-/// What happened, in words. Each line is one event's; the oldest lines make room.
+/// What happened, in words. Each line belongs to one event; the oldest lines are dropped.
 public final class ActivityLog implements Copyable {
     private final RingBuffer<ActivityLine> lines = new RingBuffer<>(SnapshotLimits.ACTIVITY_MAX);
 

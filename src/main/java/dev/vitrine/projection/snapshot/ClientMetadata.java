@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What a client of the app goes by, beside what is so.
+/// The cached metadata of a client of the app, compared with the cluster's state.
 ///
 /// @param leaders by partition; what its cached metadata says
-/// @param assignment what it takes for its own
+/// @param assignment the partitions that it considers its own
 /// @param memberId as its group knows it, empty when it is in none
 /// @param generation its generation, or member epoch; below zero when it has none
-/// @param stale where it is wrong now about what it writes to or owns, leaders first
-/// @param healed where it was wrong, oldest first, at most [#HEALED_MAX]
+/// @param stale its outdated entries for partitions that it writes to or owns, leaders first
+/// @param healed entries that were outdated, oldest first, at most [#HEALED_MAX]
 public record ClientMetadata(
         String client,
         List<Leader> leaders,
@@ -22,10 +22,10 @@ public record ClientMetadata(
         int generation,
         List<Stale> stale,
         List<Stale> healed) {
-    /// Errors remembered of a client after they ended; the oldest go.
+    /// How many corrected entries of a client are kept; the oldest are dropped.
     public static final int HEALED_MAX = 16;
 
-    /// Partitions whose leaders are compared, of a client; more are left out.
+    /// How many partitions of a client have their leaders compared; more are left out.
     public static final int PARTITIONS_MAX = 1_024;
 
     /// @param node below zero when it knows none
@@ -36,12 +36,12 @@ public record ClientMetadata(
         ASSIGNMENT
     }
 
-    /// A belief that is wrong.
+    /// An outdated entry.
     ///
     /// @param id the partition whose leader it is about; null for an assignment
     /// @param believed in words: `1`, `orders-0 orders-1`, `nobody`
-    /// @param truth as it is
-    /// @param sinceMs when the two parted
+    /// @param truth the cluster's value
+    /// @param sinceMs when the two began to differ
     /// @param untilMs when they agreed again; [#STILL] while they do not
     public record Stale(
             About about,
@@ -56,7 +56,7 @@ public record ClientMetadata(
             return untilMs != STILL;
         }
 
-        /// How long it has been wrong by now, or was.
+        /// How long it has been outdated, or was.
         public long forMs(long nowMs) {
             return Math.max(0, (isOver() ? untilMs : nowMs) - sinceMs);
         }

@@ -17,7 +17,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// What the app's clients go by, compared with what is so whenever either changes.
+/// Compares the cached metadata of the app's clients with the cluster's state, whenever either
+/// changes.
 public final class ClientMetadataFold implements Copyable {
     private static final String NOBODY = "nobody";
     private static final String NOTHING = "nothing";
@@ -41,7 +42,7 @@ public final class ClientMetadataFold implements Copyable {
         }
     }
 
-    /// Who is gone believes nothing.
+    /// A stopped client has no cached metadata.
     public void stopped(String client) {
         if (cachedViews.remove(client) != null) {
             view = null;
@@ -84,12 +85,12 @@ public final class ClientMetadataFold implements Copyable {
         return known;
     }
 
-    /// What one client goes by, and where that is wrong.
+    /// The cached metadata of one client, and its outdated entries.
     private final class CachedView implements Copyable {
         final String client;
         final String group;
 
-        /// Whether it reads; then who leads what it does not own is none of its concern.
+        /// Whether it is a consumer. Then only the leaders of its own partitions matter.
         final boolean reads;
 
         final Map<TopicPartition, Integer> leaders = new TreeMap<>();
@@ -158,7 +159,7 @@ public final class ClientMetadataFold implements Copyable {
             return id.toString();
         }
 
-        /// A partition's name has a digit at its end.
+        /// It cannot be a partition's name, which ends with a digit.
         private static final String OF_ASSIGNMENT = "assignment";
 
         void compareAssignment(long atMs) {

@@ -20,9 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Who talks to the brokers: the lesson's clients by their own telling, outside ones by the
-/// requests they send. What an outside client is, producer or consumer, is told by those and by
-/// nothing else.
+/// The clients of the brokers. A lesson's clients report themselves. Outside clients are known only
+/// from their requests, which also show whether they produce or consume.
 public final class ClientsFold implements Copyable {
     private static final Set<RequestApi> CONSUME =
             Set.of(
@@ -55,8 +54,8 @@ public final class ClientsFold implements Copyable {
     private final Map<String, Client> clients = new LinkedHashMap<>();
     private final Map<Wire, String> connections = new LinkedHashMap<>();
 
-    /// Connections that their clients closed while time stood still. What came on them is taken
-    /// when it goes on, and says nothing about who is here.
+    /// Connections that their clients closed while time was paused. Their requests are handled when
+    /// time resumes, and do not show that the client is still there.
     private final LinkedHashSet<Wire> leftBehind = new LinkedHashSet<>();
 
     private boolean overflowReported;
@@ -66,7 +65,7 @@ public final class ClientsFold implements Copyable {
         this.activity = activity;
     }
 
-    /// A connection of a node: numbers are the node's own.
+    /// A connection of a node. Each node numbers its own connections.
     record Wire(int node, long connection) {}
 
     public void started(Event.ClientStarted event) {
@@ -131,7 +130,7 @@ public final class ClientsFold implements Copyable {
                         + id);
     }
 
-    /// Whether it is one of the app's that runs.
+    /// Whether it is a running client of the app.
     public boolean isOfApp(String name) {
         Client client = clients.get(name);
         return client != null && client.inApp && client.goneAtMs == ClientView.HERE;
@@ -198,7 +197,7 @@ public final class ClientsFold implements Copyable {
         client.link(event.node()).connections++;
     }
 
-    /// Whose connection it is; empty when it is a node's, one of our own, or nobody has said.
+    /// The client of a connection; empty for a node, a hidden client, or an unknown one.
     public String nameOf(int node, long connection) {
         return connections.getOrDefault(new Wire(node, connection), "");
     }
@@ -217,9 +216,9 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    /// Takes a connection from the client that had it.
+    /// Removes a connection from its client.
     ///
-    /// @return null when nobody is known to have had it
+    /// @return null when its client is unknown
     private @Nullable Client removeConnection(int node, long connection) {
         String name = connections.remove(new Wire(node, connection));
         Client client = name == null ? null : clients.get(name);
@@ -230,8 +229,8 @@ public final class ClientsFold implements Copyable {
         return client;
     }
 
-    /// While time stands still who hangs up is gone at once: its node hears of it when time goes
-    /// on.
+    /// While time is paused, a client that disconnects is gone at once. Its node notices that when
+    /// time resumes.
     public void hungUp(Event.ClientHungUp event, String node, boolean isStill) {
         Wire wire = new Wire(event.node(), event.connection());
         String name = connections.getOrDefault(wire, event.clientId());
@@ -251,7 +250,8 @@ public final class ClientsFold implements Copyable {
         removeConnection(event.node(), event.connection());
         Client client = clients.containsKey(name) ? clients.get(name) : seen(name, event.atMs());
         if (client == null || client.inApp) {
-            // The lesson's clients have the cluster's time: one that hangs up is stopped.
+            // A lesson's clients run in the cluster's time, so one that disconnects is being
+            // stopped.
             return;
         }
         if (event.gaveUp() && !client.gaveUp) {
@@ -315,7 +315,7 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    /// Members name the client; so a client from outside is known to be in a group.
+    /// Each member has a client id. That shows the group of an outside client.
     public void onGroupChanged(String group, List<Event.GroupMember> members) {
         for (Event.GroupMember member : members) {
             Client client = clients.get(member.clientId());
@@ -367,7 +367,7 @@ public final class ClientsFold implements Copyable {
                 "outside client " + name + " joined");
     }
 
-    /// Forgets who is long gone.
+    /// Removes clients that left long ago.
     public void timePassed(long nowMs) {
         if (nowMs < nextForgetMs) {
             return;
@@ -398,7 +398,7 @@ public final class ClientsFold implements Copyable {
         String gone = "";
         String exception = "";
 
-        /// Since it last asked anything that was heard.
+        /// Whether it gave up since its last request that a node received.
         boolean gaveUp;
 
         long lost;
@@ -451,7 +451,7 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    /// How often each of Kafka's names came: there are so many and no more.
+    /// Counts by Kafka's name of an API or error. The number of names is fixed.
     private static final class Counts implements Copyable {
         private final Map<String, Long> counts = new TreeMap<>();
         private @Nullable Map<String, Long> view;
@@ -491,7 +491,7 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    /// Partitions that requests lately named.
+    /// Partitions that recent requests named.
     private static final class Partitions implements Copyable {
         private final Map<TopicPartition, Long> seenAtMs = new TreeMap<>();
 

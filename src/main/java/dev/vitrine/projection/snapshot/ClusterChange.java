@@ -73,7 +73,7 @@ public record ClusterChange(
         return setting.isEmpty() ? why : why + " " + setting;
     }
 
-    /// Whether this is about that, or about a part of it.
+    /// Whether this change is about the subject, or about a part of it.
     public boolean concerns(Subject subject) {
         return about.equals(subject)
                 || switch (subject) {

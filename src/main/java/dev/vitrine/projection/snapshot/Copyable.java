@@ -2,6 +2,6 @@ package dev.vitrine.projection.snapshot;
 
 import java.io.Serializable;
 
-/// A fold, and what it keeps: so marked a [Keyframe] can copy it whole. It is never written to a
+/// Marks a fold and its parts, so that a [Keyframe] can copy them. They are never written to a
 /// file.
 public interface Copyable extends Serializable {}

@@ -2,8 +2,7 @@ package dev.vitrine.projection.snapshot;
 
 import java.util.List;
 
-/// Which date it was outside at a time of the cluster: what the log of a client has for that
-/// moment.
+/// Maps the cluster's time to the wall clock date, which a client's log has for that moment.
 ///
 /// @param points oldest first, at most [#POINTS_MAX]
 public record Dates(List<Point> points) {

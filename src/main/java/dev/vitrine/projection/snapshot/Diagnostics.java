@@ -6,8 +6,8 @@ import java.util.List;
 ///
 /// @param changes changes with their causes, oldest first, at most [SnapshotLimits#CHANGES_MAX]
 /// @param checks the invariants, in a fixed order
-/// @param incidents what went wrong, by its beginning: all that lasts, and the newest
-///   [Incident#INCIDENTS_MAX] of what is over
+/// @param incidents ordered by start: all open ones, and the newest [Incident#INCIDENTS_MAX] that
+///   are over
 public record Diagnostics(
         QuorumStatus quorum,
         List<ClusterChange> changes,

@@ -44,7 +44,7 @@ public record FaultText(IntFunction<String> names) {
         return fault.description(names).hasOwnEvent();
     }
 
-    /// A repair is good news.
+    /// A repair has the severity `GOOD`.
     Severity severity(Fault fault) {
         return fault.description(names).isRepair() ? Severity.GOOD : Severity.WARNING;
     }

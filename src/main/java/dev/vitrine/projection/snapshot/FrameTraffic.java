@@ -7,16 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// How the time passes, and which frames wait on their way.
+/// The pace of time, and the frames that wait in transit.
 ///
 /// @param paused whether the time stands still
-/// @param slowdown how many of the wall's seconds a second takes, when it does not
+/// @param slowdown how many wall clock seconds a second takes while it runs
 /// @param waiting the frames that wait, the one that has waited longest first, at most
 ///   [SnapshotLimits#PARKED_MAX]
-/// @param more how many wait besides
-/// @param swallowed the frames that were swallowed last, oldest first, at most
+/// @param more how many more frames wait
+/// @param swallowed the frames that were dropped last, oldest first, at most
 ///   [FrameTrafficFold#SWALLOWED_MAX]
-/// @param dates what clocks outside showed
+/// @param dates the wall clock dates
 public record FrameTraffic(
         boolean paused,
         int slowdown,
@@ -27,24 +27,24 @@ public record FrameTraffic(
     static final FrameTraffic CLEAR =
             new FrameTraffic(false, 1, List.of(), 0, List.of(), Dates.NONE);
 
-    /// A frame that somebody took off its way, and its connection with it. Both ends see no more
-    /// than a connection that broke.
+    /// A frame that was dropped, together with its connection. Both ends see only a broken
+    /// connection.
     ///
-    /// @param frame as it waited last
-    /// @param byHand else a drop on its link did it
+    /// @param frame its last state while it waited
+    /// @param byHand whether the user dropped it, and not a fault of its link
     public record Swallowed(Held frame, long atMs, boolean byHand) {}
 
-    /// A frame that waits on its way. An end is a node's number or [Event#OUTSIDE].
+    /// A frame that waits in transit. An end is a node's number or [Event#OUTSIDE].
     ///
     /// @param frame its number
     /// @param node where it waits
     /// @param connection of that node
     /// @param apiKey Kafka's number of the API; -1 when it is not known
-    /// @param isAnswer whether it is an answer, on the way back to who asked
-    /// @param sinceMs when it came there
-    /// @param untilMs when it goes on by itself; -1 when it does not
+    /// @param isAnswer whether it is a response
+    /// @param sinceMs when it arrived there
+    /// @param untilMs when it continues by itself; -1 when it does not
     /// @param client the client at its one end; empty when both are nodes, and for a client that
-    ///   has not said its name yet
+    ///   has not sent its id yet
     public record Held(
             long frame,
             int node,
@@ -59,12 +59,12 @@ public record FrameTraffic(
             long sinceMs,
             long untilMs,
             String client) {
-        /// Whether it waits until somebody lets it go.
+        /// Whether it waits until it is released.
         public boolean isHeld() {
             return untilMs < 0;
         }
 
-        /// Who asked, of its two ends.
+        /// The end that sent the request.
         public LinkEnd asker() {
             return isAnswer ? receiver() : sender();
         }
@@ -85,7 +85,7 @@ public record FrameTraffic(
             return node == Event.OUTSIDE ? LinkEnd.ofClient(client) : LinkEnd.of(node);
         }
 
-        /// Whether it waits in the same queue: on that connection, the same way.
+        /// Whether it waits in the same queue: on the same connection, in the same direction.
         private boolean isWith(Held other) {
             return node == other.node
                     && connection == other.connection
@@ -120,7 +120,7 @@ public record FrameTraffic(
         return null;
     }
 
-    /// The frame that has been held longest and can go; null when none is held.
+    /// The frame that has been held longest and can be delivered; null when none is held.
     public @Nullable Held oldestHeld() {
         for (Held each : waiting) {
             if (each.isHeld() && first(each) == null) {

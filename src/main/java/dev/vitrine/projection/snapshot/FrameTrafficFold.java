@@ -8,9 +8,9 @@ import dev.vitrine.projection.snapshot.FrameTraffic.Swallowed;
 import java.util.List;
 import java.util.TreeMap;
 
-/// The frames that wait on their way, and how the time passes.
+/// The frames that wait in transit, and the pace of time.
 public final class FrameTrafficFold implements Copyable {
-    /// Swallowed frames kept; the oldest go.
+    /// How many dropped frames are kept; the oldest are removed.
     static final int SWALLOWED_MAX = 16;
 
     private final TreeMap<Long, Held> parked = new TreeMap<>();
@@ -21,7 +21,7 @@ public final class FrameTrafficFold implements Copyable {
     private FrameTraffic view = FrameTraffic.CLEAR;
     private boolean changed;
 
-    /// The date is told after the pace.
+    /// The event of the date follows the event of the pace.
     public void dateChanged(Event.DateChanged e) {
         dates.add(new Dates.Point(e.atMs(), e.dateMs(), paused ? 0 : slowdown));
         changed = true;
@@ -91,7 +91,7 @@ public final class FrameTrafficFold implements Copyable {
         changed = true;
     }
 
-    /// What waited at a node that is gone waits no more.
+    /// Removes the frames that waited at a node that has ended.
     public void nodeEnded(int node) {
         changed |= parked.values().removeIf(each -> each.node() == node);
     }

@@ -4,17 +4,17 @@ import dev.vitrine.event.TopicPartition;
 
 import java.util.List;
 
-/// What became of a group lately: who had which partition when, its states, its rebalances and its
-/// members. Told by its coordinator, and by the listeners of those members that run in the app.
-/// Immutable.
+/// The recent history of a group: the owners of its partitions, its states, its rebalances and its
+/// members. It comes from the events of its coordinator, and from the listeners of the members that
+/// run in the app. Immutable.
 ///
-/// Times are the engine's. At any moment a partition is with one member at most, whatever a member
-/// that was taken out still believes.
+/// Times are the engine's. A partition has at most one owner at any moment, even if a removed
+/// member still considers it its own.
 ///
 /// @param sinceMs nothing before is known; [#NEVER] when nothing is kept of this group
 /// @param ended holds that are over, in the order of their ends, at most [#HOLDS_MAX]
 /// @param open one for each partition that the group reads, by partition
-/// @param states oldest first, the last one holds; at most [#STATES_MAX]
+/// @param states oldest first, the last one is current; at most [#STATES_MAX]
 /// @param rebalances oldest first, at most [#REBALANCES_MAX]
 /// @param members in the order in which they joined, at most [#MEMBERS_MAX]
 /// @param unownedMs milliseconds that partitions were without an owner, summed over partitions and
@@ -29,19 +29,19 @@ public record GroupHistory(
         List<MemberPast> members,
         long unownedMs,
         List<LagSeries> lags) {
-    /// Holds kept of a group; the oldest go.
+    /// How many holds of a group are kept; the oldest are dropped.
     public static final int HOLDS_MAX = 4_096;
 
     public static final int STATES_MAX = 256;
     public static final int REBALANCES_MAX = 64;
 
-    /// Members remembered, those that are out included; of those the ones that left first go.
+    /// How many members are kept, including former ones. Those that left first are dropped first.
     public static final int MEMBERS_MAX = 128;
 
-    /// Groups whose past is kept; of others there is none: those that were told of least lately.
+    /// How many groups have a history. The groups with the oldest last event lose theirs.
     public static final int GROUPS_MAX = 64;
 
-    /// Partitions followed in a group; more are left out.
+    /// How many partitions of a group are tracked; more are left out.
     public static final int PARTITIONS_MAX = 1_024;
 
     /// Partitions of a group whose lag is sampled; more are left out.
@@ -55,23 +55,23 @@ public record GroupHistory(
 
     public static final long NEVER = -1;
 
-    /// Of a group of which nothing is kept.
+    /// For a group without a history.
     public static final GroupHistory NONE =
             new GroupHistory(
                     NEVER, List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
 
-    /// Who has a partition, as one can see it.
+    /// The visible state of a partition's ownership.
     public enum Ownership {
         OWNED,
-        /// It is to give it up, or gives it up.
+        /// The partition is being revoked.
         REVOKING,
-        /// It has it, and does not fetch from it.
+        /// Its owner has paused it.
         PAUSED,
-        /// The group reads it, and nobody has it.
+        /// The group subscribes to it, and it has no owner.
         UNOWNED
     }
 
-    /// A partition is with a member, or with nobody, in one way for a while.
+    /// A time span in which a partition has one owner, or none, and one state.
     ///
     /// @param memberId empty for nobody
     /// @param toMs exclusive; [#OPEN] while it lasts
@@ -96,19 +96,19 @@ public record GroupHistory(
     /// @param generation or group epoch
     public record StateSpan(GroupState state, int generation, long fromMs) {}
 
-    /// From the moment when members were asked to join anew, or an epoch began, until all was
-    /// settled. What led to it since the one before is counted in it.
+    /// A rebalance lasts from the moment when members must rejoin, or an epoch begins, until the
+    /// group is stable. It also counts what led to it since the previous rebalance.
     ///
-    /// @param generation that it came to, or group epoch
+    /// @param generation the resulting generation, or group epoch
     /// @param toMs [Hold#OPEN] while it goes on
-    /// @param lost how often a partition went from its owner
-    /// @param unownedMs milliseconds without an owner, summed over the partitions, of what has
-    ///   ended
+    /// @param lost how often a member lost a partition
+    /// @param unownedMs milliseconds without an owner, summed over the partitions, of the holds
+    ///   that have ended
     /// @param unownedMost the most partitions that were without an owner at a time
-    /// @param joinGroups JoinGroup requests that came; as for the next two, the coordinator's count
+    /// @param joinGroups JoinGroup requests, as the coordinator counts them; so are the next two
     /// @param syncGroups SyncGroup requests
-    /// @param heartbeats ConsumerGroupHeartbeat requests, of those only the ones that came since it
-    ///   began: in between they say nothing new
+    /// @param heartbeats ConsumerGroupHeartbeat requests since it began; those between rebalances
+    ///   do not count
     public record Rebalance(
             int generation,
             long fromMs,
@@ -123,8 +123,7 @@ public record GroupHistory(
             return toMs == Hold.OPEN;
         }
 
-        /// With what belongs to it and came when it was over: members hear of its outcome later
-        /// than their coordinator.
+        /// Adds what arrived after its end. Members learn the result later than their coordinator.
         Rebalance andLate(int syncs, long moreUnownedMs) {
             return new Rebalance(
                     generation,
@@ -140,12 +139,11 @@ public record GroupHistory(
     }
 
     /// @param instanceId empty for a dynamic member
-    /// @param joinedMs [#NEVER] when it was there already
-    /// @param leftMs [#NEVER] while it is there
-    /// @param why it is out; empty while it is there
+    /// @param joinedMs [#NEVER] when it was a member already
+    /// @param leftMs [#NEVER] while it is a member
+    /// @param why the reason that it left; empty while it is a member
     /// @param epoch its generation, or its own epoch
-    /// @param target what it is to own; what it owns in the classic protocol, whose coordinator
-    ///   knows no other
+    /// @param target its target assignment; in the classic protocol, its current assignment
     public record MemberPast(
             String memberId,
             String clientId,
@@ -159,7 +157,7 @@ public record GroupHistory(
             return leftMs == NEVER;
         }
 
-        /// The client's id; that of the member when it has none.
+        /// The client id; the member id when there is no client id.
         public String name() {
             return clientId.isEmpty() ? memberId : clientId;
         }
@@ -174,7 +172,7 @@ public record GroupHistory(
         return unownedMs + openUnownedMs(nowMs);
     }
 
-    /// As [#unownedMs(long)], of a rebalance. What is open belongs to the one that goes on.
+    /// As [#unownedMs(long)], for one rebalance. Open holds belong to the current rebalance.
     public long unownedMs(Rebalance rebalance, long nowMs) {
         return rebalance.unownedMs() + (rebalance.isOpen() ? openUnownedMs(nowMs) : 0);
     }
@@ -189,7 +187,7 @@ public record GroupHistory(
         return sum;
     }
 
-    /// Whether older holds have made room.
+    /// Whether older holds were dropped.
     public boolean isTruncated() {
         return ended.size() == HOLDS_MAX;
     }

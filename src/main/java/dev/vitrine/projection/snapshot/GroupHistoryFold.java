@@ -27,8 +27,8 @@ import java.util.TreeSet;
 ///
 /// During a rebalance a member of the classic protocol owns what its JoinGroup request names:
 /// nothing with the eager protocol, what it keeps with the cooperative one. Until it joins again it
-/// owns its old assignment. A partition that it names and does not get again it must give up; that
-/// is done when it next joins (KIP-429).
+/// owns its old assignment. It must revoke a partition that it names and does not get again; that
+/// is complete when it next joins (KIP-429).
 public final class GroupHistoryFold implements Copyable {
     private final long sinceMs;
     private final OwnershipFold ownership = new OwnershipFold(new Ownerships());
@@ -36,7 +36,7 @@ public final class GroupHistoryFold implements Copyable {
     private final RingBuffer<Rebalance> rebalances = new RingBuffer<>(GroupHistory.REBALANCES_MAX);
     private final Map<String, MemberPast> members = new LinkedHashMap<>();
 
-    /// What the group of the consumer protocol is to read, as last worked out.
+    /// The partitions in the last target assignment of a group with the consumer protocol.
     private TreeSet<TopicPartition> targeted = new TreeSet<>();
 
     private final Map<TopicPartition, RingBuffer<Long>> lags = new TreeMap<>();
@@ -55,8 +55,8 @@ public final class GroupHistoryFold implements Copyable {
     private int syncGroups;
     private int heartbeats;
 
-    /// Clients that joined a settled group: a rebalance follows, or what they know is still true,
-    /// as for a static member that was started again. At most [GroupHistory#MEMBERS_MAX].
+    /// Clients that joined a stable group. Either a rebalance follows, or their assignment is still
+    /// valid, as for a restarted static member. At most [GroupHistory#MEMBERS_MAX].
     private final Set<String> joinedSettled = new LinkedHashSet<>();
 
     private @Nullable GroupHistory view;
@@ -86,7 +86,7 @@ public final class GroupHistoryFold implements Copyable {
 
     // ---- members -------------------------------------------------------------------------------
 
-    /// @param ofApp whether it tells itself what it has
+    /// @param ofApp whether it reports its own partitions
     void joined(Event.GroupMemberJoined event, boolean ofApp) {
         view = null;
         if (ofApp) {
@@ -105,7 +105,7 @@ public final class GroupHistoryFold implements Copyable {
                         List.of()));
     }
 
-    /// A static member that was started again is another member, and its former self is none.
+    /// A restarted static member is a new member, and replaces the former one.
     private void replaceStaticMember(String instanceId, long atMs) {
         if (!instanceId.isEmpty()) {
             for (MemberPast member : List.copyOf(members.values())) {
@@ -187,7 +187,7 @@ public final class GroupHistoryFold implements Copyable {
             List<TopicPartition> its = ids(member.assignment());
             assignments.put(member.memberId(), its);
             for (TopicPartition id : its) {
-                // Of two that say so, it is whose it was.
+                // If two members claim a partition, its previous owner keeps it.
                 owners.merge(
                         id,
                         member.memberId(),
@@ -212,8 +212,8 @@ public final class GroupHistoryFold implements Copyable {
         becomes(step.state(), event.atMs());
     }
 
-    /// Members that were there before anybody told that they joined, and those that are not any
-    /// more, though nobody told that either: another coordinator loaded the group.
+    /// Adds and removes members whose joining or leaving had no event, because another coordinator
+    /// loaded the group.
     private void syncMembers(Event.GroupChanged event) {
         TreeSet<String> gone = new TreeSet<>(members.keySet());
         for (Event.GroupMember member : event.members()) {
@@ -355,7 +355,7 @@ public final class GroupHistoryFold implements Copyable {
         ownership.settle(event.atMs());
     }
 
-    /// A client is gone: nobody reads what is still kept for it.
+    /// A client has stopped, so nobody reads the partitions that are still assigned to it.
     void clientStopped(String client, long atMs) {
         view = null;
         String memberId = memberOf(client, "");
@@ -363,7 +363,7 @@ public final class GroupHistoryFold implements Copyable {
         ownership.settle(atMs);
     }
 
-    /// A client that took a static member's place goes by the former one's name in its group.
+    /// A client that replaces a static member has the former one's name in its group.
     private void setClientId(String memberId, String client) {
         MemberPast member = members.get(memberId);
         if (member != null && !member.clientId().equals(client)) {
@@ -425,7 +425,7 @@ public final class GroupHistoryFold implements Copyable {
         view = null;
     }
 
-    /// Whoever was given a partition reads it only once it has heard of that.
+    /// A member reads a new partition only after it has received its assignment.
     ///
     /// @return whether there was a rebalance to count it to
     private boolean endedLate(Hold unowned) {
@@ -458,7 +458,7 @@ public final class GroupHistoryFold implements Copyable {
 
     // ---- lag -----------------------------------------------------------------------------------
 
-    /// @param times for how many samples it has been so
+    /// @param times how many samples have these values
     void sampled(Collection<Lag> now, int times) {
         view = null;
         TreeMap<TopicPartition, Long> known = new TreeMap<>();

@@ -4,11 +4,11 @@ import dev.vitrine.event.Event;
 
 import java.util.Arrays;
 
-/// How a group shares out its partitions: the client setting `group.protocol`.
+/// How a group assigns its partitions: the client setting `group.protocol`.
 public enum GroupProtocol {
-    /// One member works out the assignment.
+    /// One member computes the assignment.
     CLASSIC("classic"),
-    /// The coordinator works out the assignment (KIP-848).
+    /// The coordinator computes the assignment (KIP-848).
     CONSUMER("consumer"),
     /// No coordinator has reported the group yet.
     UNKNOWN("");

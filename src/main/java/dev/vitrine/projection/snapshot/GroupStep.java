@@ -4,7 +4,7 @@ import dev.vitrine.event.Event;
 
 import org.jspecify.annotations.Nullable;
 
-/// Where a group is in its life, without its members.
+/// The protocol, state and generation of a group, without its members.
 ///
 /// @param generation or group epoch
 public record GroupStep(GroupProtocol protocol, GroupState state, int generation) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Consumer groups: as the coordinator last told, and how far they are behind.
+/// Consumer groups as their coordinators last reported them, and their lag.
 public final class GroupsFold implements Copyable {
     private final ActivityLog activity;
     private final TopicsFold topics;
@@ -28,7 +28,7 @@ public final class GroupsFold implements Copyable {
     private long nextLagSampleMs = Long.MIN_VALUE;
     private long nextPartitionLagSampleMs = Long.MIN_VALUE;
 
-    /// Of those that were told of lately, the latest last.
+    /// The histories of the groups with recent events, the most recent last.
     private final Map<String, GroupHistoryFold> pasts = new LinkedHashMap<>();
 
     public GroupsFold(ActivityLog activity, TopicsFold topics) {
@@ -36,8 +36,8 @@ public final class GroupsFold implements Copyable {
         this.topics = topics;
     }
 
-    /// Whether a node tells of a group that another coordinates by now. One that is cut off does
-    /// not hear of that, and puts out members who have long been talking to its successor.
+    /// Whether an event comes from a group's former coordinator. A node that is cut off does not
+    /// learn of its successor, and removes members that have long moved to the new coordinator.
     public boolean isOutdated(Event event) {
         return switch (event) {
             case Event.GroupChanged e -> isFormer(e.node(), e.group());
@@ -101,9 +101,9 @@ public final class GroupsFold implements Copyable {
         return new MemberView(member.memberId(), member.clientId(), List.copyOf(owned));
     }
 
-    // ---- what it owns is in every GroupChanged; these are its story ----------------------------
+    // ---- members; their partitions are in every GroupChanged ------------------------------------
 
-    /// @param ofApp whether it tells itself what it has
+    /// @param ofApp whether it reports its own partitions
     public void joined(Event.GroupMemberJoined event, boolean ofApp) {
         past(event.group(), event.atMs()).joined(event, ofApp);
         String name = event.clientId().isEmpty() ? event.memberId() : event.clientId();
@@ -179,7 +179,7 @@ public final class GroupsFold implements Copyable {
         }
     }
 
-    /// A member of a group, as its coordinator last told; null when it is none.
+    /// A member of a group, as its coordinator last reported it; null when it is no member.
     @Nullable MemberView member(String group, String memberId) {
         Group known = groups.get(group);
         if (known != null) {
@@ -192,7 +192,7 @@ public final class GroupsFold implements Copyable {
         return null;
     }
 
-    /// Whether a coordinator ever told of it.
+    /// Whether a coordinator ever reported the group.
     boolean knows(String group) {
         Group known = groups.get(group);
         return known != null && known.lastChange != null;
@@ -212,7 +212,7 @@ public final class GroupsFold implements Copyable {
         activity.emit(atMs, severity, new Subject.OfGroup(group), "group " + group + ": " + words);
     }
 
-    /// What a member calls itself, as far as it was told.
+    /// The name of a member, as far as it is known.
     private String name(String group, String memberId) {
         Group known = groups.get(group);
         if (known != null) {

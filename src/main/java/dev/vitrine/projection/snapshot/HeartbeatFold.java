@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Puts requests that say no more than "still here" together to runs.
+/// Merges heartbeats and empty fetches into runs.
 final class HeartbeatFold implements Copyable {
     private final Deque<Run> runs = new ArrayDeque<>();
     private final Map<Key, Run> latest = new LinkedHashMap<>();

@@ -5,13 +5,13 @@ package dev.vitrine.projection.snapshot;
 /// @param about the group; the cluster where it is about brokers or partitions
 /// @param fromMs when it began
 /// @param toMs when it was over; [#LASTS] until then
-/// @param count how much of it there was last: brokers, partitions, rebalances, records
+/// @param count its latest size, in brokers, partitions, rebalances or records
 /// @param withinMs the time in which the rebalances of a loop came; 0 for all others
 public record Incident(
         Kind kind, Subject about, long fromMs, long toMs, long count, long withinMs) {
     public static final long LASTS = -1;
 
-    /// Incidents kept that are over; the oldest go.
+    /// How many ended incidents are kept; the oldest are dropped.
     public static final int INCIDENTS_MAX = 100;
 
     public enum Kind {

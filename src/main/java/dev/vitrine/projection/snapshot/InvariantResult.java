@@ -5,14 +5,14 @@ import java.util.List;
 /// What must hold of the cluster at every moment, and whether it does.
 ///
 /// @param id short and unique
-/// @param name as the simulator's, where it has it
+/// @param name the same as in the simulator, if that has the invariant
 /// @param says what it means, in a sentence
-/// @param checked how often it was looked at
-/// @param sinceMs since when it holds: when it was first looked at, or was violated last; -1 before
+/// @param checked how often it was checked
+/// @param sinceMs since when it holds: when it was first checked, or last violated; -1 before
 /// @param violations how often it was violated
 /// @param newest violations, oldest first, at most [SnapshotLimits#VIOLATIONS_MAX]
-/// @param exempted of how much it is not checked, since Kafka does not promise it there
-/// @param exempt the newest of that, oldest first, at most [SnapshotLimits#EXEMPT_MAX]
+/// @param exempted how many subjects are not checked, because Kafka does not guarantee it for them
+/// @param exempt the newest of those, oldest first, at most [SnapshotLimits#EXEMPT_MAX]
 public record InvariantResult(
         String id,
         String name,
@@ -26,7 +26,7 @@ public record InvariantResult(
     /// @param text who, which record or offset, and what was expected
     public record Violation(long atMs, String text, Subject about) {}
 
-    /// @param text who or what is not checked, and because of what
+    /// @param text what is not checked, and why
     public record Exempt(long sinceMs, String text, Subject about) {}
 
     public boolean holds() {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /// Which records of a partition are lost. An offset does not identify a record, because a new
 /// leader gives the offsets of lost records to others. An offset and a leader epoch do (KIP-101).
 final class LostRecords implements Copyable {
-    /// Leader epochs and lost ranges that are kept; the oldest go.
+    /// How many leader epochs and lost ranges are kept; the oldest are dropped.
     private static final int KEPT_MAX = 1_000;
 
     /// Records with consecutive offsets, which one leader wrote.

@@ -14,8 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Requests on the wire and what became of them. A connection has one request in flight, as Kafka
-/// mutes it until the answer; a next one says that the one before was never going to be answered.
+/// Requests and their outcomes. A connection has one request in flight, because Kafka mutes it
+/// until the response. So a next request shows that the one before needed no response.
 public final class MessagesFold implements Copyable {
     private static final long STILL_WAITING = -1;
 
@@ -89,7 +89,7 @@ public final class MessagesFold implements Copyable {
         }
     }
 
-    /// Takes the beats that are no longer fresh out of the lanes, into their runs.
+    /// Moves older heartbeats out of the lanes and into their runs.
     public void timePassed(long atMs) {
         for (Cell cell = freshBeats.peekFirst();
                 cell != null && cell.message.endedAtMs() <= atMs - SnapshotLimits.BEAT_FRESH_MS;
@@ -162,8 +162,7 @@ public final class MessagesFold implements Copyable {
         return timeline;
     }
 
-    /// Whether a client's request had to make room before it was a second old, within the last
-    /// second.
+    /// Whether, within the last second, a client's request was dropped before it was a second old.
     public boolean isSampled(long nowMs) {
         return nowMs <= ofClients.sampledUntilMs;
     }
@@ -181,7 +180,7 @@ public final class MessagesFold implements Copyable {
     private static final class Lane implements Copyable {
         private static final long SECOND_MS = 1_000;
 
-        /// By sequence number, which is also the order in which they came.
+        /// By sequence number, which is also the order of arrival.
         final Map<Long, Cell> cells = new LinkedHashMap<>();
 
         @Nullable List<Message> view = List.of();

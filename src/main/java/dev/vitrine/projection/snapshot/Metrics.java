@@ -3,8 +3,7 @@ package dev.vitrine.projection.snapshot;
 import java.util.List;
 import java.util.Map;
 
-/// The cluster's figures, under the names that Kafka's own metrics have, worked out from the
-/// events.
+/// The cluster's figures, under the names that Kafka's own metrics have, computed from the events.
 ///
 /// @param now the strip, in a fixed order
 /// @param seconds the newest seconds that are over, oldest first, at most
@@ -16,10 +15,10 @@ public record Metrics(List<Metric> now, List<Second> seconds, List<Second> spans
 
     /// @param name Kafka's short name
     /// @param mbean Kafka's full name, as a monitoring tool asks for it
-    /// @param says how the value is worked out here
+    /// @param says how the value is computed here
     /// @param value [#UNKNOWN] while there is none
     /// @param unit empty for a count
-    /// @param severity whether it is as it should be
+    /// @param severity whether the value is healthy
     /// @param change what changed it last, [ClusterChange#UNKNOWN] when that is not known
     public record Metric(
             String name,
@@ -32,7 +31,7 @@ public record Metrics(List<Metric> now, List<Second> seconds, List<Second> spans
         public static final double UNKNOWN = -1;
     }
 
-    /// What happened in a second, or in a longer span: sums, and how things stood at its end.
+    /// What happened in a second, or in a longer span: sums, and the values at its end.
     ///
     /// Internal topics are not counted.
     ///
@@ -45,7 +44,7 @@ public record Metrics(List<Metric> now, List<Second> seconds, List<Second> spans
     /// @param produce how long answers to Produce took
     /// @param fetch how long answers to clients' Fetch took, the wait for records included
     /// @param inSync replicas that are in sync
-    /// @param replicas replicas there are to be
+    /// @param replicas the assigned replicas
     /// @param lag by group; [Snapshot.Lag#UNKNOWN] for one that has committed nothing
     public record Second(
             long startMs,

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The processes, their quorum roles and who is the controller.
+/// The processes, their quorum roles and the active controller.
 ///
-/// A node that starts applies the whole metadata log again and tells old facts as it does. What has
-/// no epoch of its own is therefore believed only from a node that is as far as the furthest.
+/// A node that starts applies the whole metadata log again, and repeats old events. So an event
+/// without an epoch counts only if its node has applied as much as any other.
 public final class NodesFold implements Copyable {
     private static final long NOTHING_APPLIED = -1;
 
@@ -27,7 +27,7 @@ public final class NodesFold implements Copyable {
     private final Map<Integer, NodeView> nodes = new TreeMap<>();
     private final Map<Integer, Long> brokerEpochs = new TreeMap<>();
 
-    /// Up to which of its registrations a broker has been taken off the list.
+    /// The epoch of each broker's last removed registration.
     private final Map<Integer, Long> unregisteredEpochs = new TreeMap<>();
 
     private final Map<String, Integer> featureLevels = new TreeMap<>();
@@ -186,13 +186,13 @@ public final class NodesFold implements Copyable {
         furthestApplied = Math.max(furthestApplied, event.offset());
     }
 
-    /// Whether what this node now applies is news. One record of slack, as a node may tell a
-    /// record's facts before or after it tells that it applied the record.
+    /// Whether the records that this node applies now are new. It allows one record of difference,
+    /// because a node may emit a record's events before or after it reports the record as applied.
     boolean isUpToDate(int node) {
         return appliedOffsets.getOrDefault(node, NOTHING_APPLIED) >= furthestApplied - 1;
     }
 
-    /// A broker starts out fenced, so that is not worth a line; that it is let in is.
+    /// A broker is fenced at first, so that gets no activity line. Its unfencing gets one.
     public void registered(Event.BrokerRegistered event) {
         long before = brokerEpochs.getOrDefault(event.broker(), 0L);
         NodeView node = nodes.get(event.broker());
@@ -238,7 +238,7 @@ public final class NodesFold implements Copyable {
                 text(event.broker()) + " is no longer registered");
     }
 
-    /// The levels that a cluster begins with are not worth a line.
+    /// A cluster's initial levels get no activity line.
     public void featureLevelChanged(Event.FeatureLevelChanged event) {
         if (!isUpToDate(event.node())) {
             return;

@@ -6,7 +6,7 @@ public final class OffsetsTopic {
 
     private OffsetsTopic() {}
 
-    /// The partition that a group belongs to, as Kafka works it out.
+    /// The partition that a group belongs to, as Kafka computes it.
     ///
     /// @param partitions of the topic, at least 1
     public static int partitionOf(String group, int partitions) {

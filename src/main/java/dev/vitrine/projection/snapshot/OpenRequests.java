@@ -8,7 +8,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Requests that were taken and not answered yet. When there are too many the oldest go unseen.
+/// Requests that were received and not answered yet. When there are too many, the oldest are
+/// dropped.
 public final class OpenRequests implements Copyable {
     private record Key(int node, long connection, int correlationId) {}
 

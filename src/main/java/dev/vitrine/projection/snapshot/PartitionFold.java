@@ -16,10 +16,10 @@ import java.util.TreeMap;
 
 /// A partition: who has it, who leads it, and its copies.
 final class PartitionFold implements Copyable {
-    /// Lost ranges kept of a partition; beyond it the oldest go and the count stays.
+    /// How many lost ranges of a partition are kept. The oldest are dropped, and the count stays.
     private static final int LOST_RANGES_MAX = 1_000;
 
-    /// Before the first telling.
+    /// Before the first event.
     private static final int UNKNOWN = -1;
 
     private final TopicPartition id;
@@ -119,7 +119,7 @@ final class PartitionFold implements Copyable {
         }
     }
 
-    /// Which replicas come and go; empty when none does.
+    /// Which replicas are added and removed; empty when there are none.
     private static String moving(List<Integer> coming, List<Integer> going) {
         List<String> parts = new ArrayList<>();
         if (!coming.isEmpty()) {

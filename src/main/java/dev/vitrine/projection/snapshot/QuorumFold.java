@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// The metadata quorum: who is what, how far each log reaches, the votes, the committed records.
+/// The metadata quorum: the roles, the end of each log, the votes and the committed records.
 public final class QuorumFold implements Copyable {
     private final Map<Integer, Member> members = new TreeMap<>();
     private final RingBuffer<Ballot> ballots = new RingBuffer<>(SnapshotLimits.BALLOTS_MAX);
     private final RingBuffer<QuorumStatus.Record> records =
             new RingBuffer<>(SnapshotLimits.METADATA_RECORDS_MAX);
 
-    /// What each node told last of the metadata: what its next applied record changed.
+    /// The subject of each node's last metadata event, which its next applied record has changed.
     private final Map<Integer, Subject> changed = new TreeMap<>();
 
     private long furthest = QuorumStatus.UNKNOWN;
@@ -105,7 +105,7 @@ public final class QuorumFold implements Copyable {
                         QuorumStatus.UNKNOWN));
     }
 
-    /// Its log stays as it was; what it was is over.
+    /// The node keeps its log and loses its role.
     private void ended(Event.NodeEnded e) {
         change(
                 e.node(),

@@ -17,13 +17,13 @@ public record QuorumStatus(
     public static final long UNKNOWN = -1;
 
     /// @param up whether its process runs
-    /// @param role as it took it up last
-    /// @param why it took it up, in its words
-    /// @param logEndOffset by its own telling, [#UNKNOWN] before
+    /// @param role its last role
+    /// @param why its reason for that role
+    /// @param logEndOffset as it reported it, [#UNKNOWN] before
     /// @param highWatermark as far as it knows the log to be committed
     /// @param appliedOffset the last record that it applied, [#UNKNOWN] before the first
-    /// @param leaderKnows how far its log reaches by what the leader knows, [#UNKNOWN] before its
-    ///   first fetch from this leader
+    /// @param leaderKnows its log end offset as the leader knows it, [#UNKNOWN] before its first
+    ///   fetch from this leader
     public record Member(
             int node,
             boolean voter,
@@ -36,11 +36,11 @@ public record QuorumStatus(
             long appliedOffset,
             long leaderKnows) {}
 
-    /// @param preVote whether it was asked only whether it would
+    /// @param preVote whether it is a pre-vote
     public record Ballot(
             long atMs, int epoch, int voter, int candidate, boolean preVote, boolean granted) {}
 
-    /// A committed record, as the first node that applied it told.
+    /// A committed record, as reported by the first node that applied it.
     ///
     /// @param about what it changed
     @SuppressWarnings("AvoidCommonTypeNames") // Kafka's term. Others write QuorumStatus.Record.

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Those of Kafka's APIs that say something about a client or a cluster.
+/// The APIs of Kafka that the projection distinguishes.
 public enum RequestApi {
     PRODUCE,
     FETCH,

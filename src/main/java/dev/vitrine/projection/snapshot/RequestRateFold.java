@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Counts requests by node, [SnapshotLimits#FLOW_MS] by [SnapshotLimits#FLOW_MS].
+/// Counts requests by node, in intervals of [SnapshotLimits#FLOW_MS].
 final class RequestRateFold implements Copyable {
     private final RingBuffer<Flow> done = new RingBuffer<>(SnapshotLimits.FLOWS_MAX);
     private final Map<Integer, Counts> current = new TreeMap<>();
@@ -31,7 +31,8 @@ final class RequestRateFold implements Copyable {
         at(node, atMs).errors++;
     }
 
-    /// Events of several nodes come a little out of order; one that is late counts as of now.
+    /// Events of several nodes arrive slightly out of order. A late one counts in the current
+    /// interval.
     private Counts at(int node, long atMs) {
         long start = atMs - Math.floorMod(atMs, SnapshotLimits.FLOW_MS);
         if (start > fromMs) {
@@ -44,7 +45,7 @@ final class RequestRateFold implements Copyable {
         return current.computeIfAbsent(node, absent -> new Counts());
     }
 
-    /// Without what is being counted.
+    /// Without the current interval.
     List<Flow> view() {
         return done.view();
     }

@@ -5,12 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// The newest so many of a kind, each with a number that counts from 0, and a list of them that is
-/// copied only after a change.
+/// The last N items, numbered from 0. Their list is copied only after a change.
 public final class RingBuffer<T> implements Copyable {
     private final int max;
 
-    /// The item of a number is at the number's remainder by `max`.
+    /// An item's index is its number modulo `max`.
     private final List<T> items = new ArrayList<>();
 
     private long nextSeq;

@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The settings in force, as far as they were told: of a topic its own, else those that all brokers
-/// were given while they ran, else those that they were started with. Kafka's defaults are the
-/// asker's to know.
+/// The reported settings in effect. A topic's own value comes first, then the dynamic default of
+/// all brokers, then the value that they started with. The caller supplies Kafka's defaults.
 public final class SettingsFold implements Copyable {
     public static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
 
@@ -53,7 +52,7 @@ public final class SettingsFold implements Copyable {
         return find("topic " + topic, name) != null;
     }
 
-    /// An in-sync set cannot be asked to have more members than there are replicas.
+    /// The minimum is never larger than the number of replicas.
     public int minInSync(String topic, int replicas) {
         return minInSyncOf(ofTopic(topic, MIN_INSYNC_REPLICAS, "1"), replicas);
     }

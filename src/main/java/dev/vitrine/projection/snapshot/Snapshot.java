@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// The cluster at one moment, as its events told it. Immutable, parts that did not change are
-/// shared with the snapshot before.
+/// The cluster at one moment, computed from its events. Immutable; unchanged parts are shared with
+/// the previous snapshot.
 ///
 /// @param atMs the engine's time of the newest event in it
 /// @param nodes by id
 /// @param topics by name, internal ones included
 /// @param missingTopics why an internal topic cannot be created, by the topic's name
-/// @param clients in the order in which they came
-/// @param clientMetadata what the app's clients go by, by client
+/// @param clients in the order of their arrival
+/// @param clientMetadata the cached metadata of the app's clients, by client
 /// @param groups by name
 /// @param transactions by transactional id, at most [SnapshotLimits#TRANSACTIONAL_IDS_MAX]
 /// @param messages requests of clients, newest last, at most [SnapshotLimits#MESSAGES_MAX]
 /// @param nodeMessages requests between nodes, newest last, as many
 /// @param activity what happened, in words, newest last, at most [SnapshotLimits#ACTIVITY_MAX]
 /// @param sampled whether requests of the last second are missing from `messages`
-/// @param timeline what the space-time timeline shows besides
-/// @param traffic how the time passes, and which frames wait
+/// @param timeline what the space-time timeline also shows
+/// @param traffic the pace of time, and which frames wait
 /// @param diagnostics the quorum, causes, checks and metrics
 public record Snapshot(
         long atMs,
@@ -84,8 +84,8 @@ public record Snapshot(
 
     /// A process, running or not.
     ///
-    /// @param sinceMs when it took up this state
-    /// @param advertisedPort the port that clients are told; usually `brokerPort`
+    /// @param sinceMs when it entered this state
+    /// @param advertisedPort the port that clients get; usually `brokerPort`
     /// @param fenced whether the controller keeps it from leading
     /// @param epoch of its quorum role
     /// @param detail why it ended, empty otherwise
@@ -110,7 +110,7 @@ public record Snapshot(
             return state.isUp();
         }
 
-        /// After its registration, which tells the cluster its address.
+        /// After its registration, which gives the cluster its address.
         NodeView registered(int port) {
             return new NodeView(
                     id,
@@ -129,7 +129,7 @@ public record Snapshot(
                     faults);
         }
 
-        /// Whether clients are told its own address.
+        /// Whether it advertises its own address.
         public boolean isAdvertised() {
             return advertisedPort == brokerPort;
         }
@@ -209,7 +209,7 @@ public record Snapshot(
 
     public enum NodeState {
         RUNNING,
-        /// It looks alive, and does nothing.
+        /// Its process runs, and does nothing.
         PAUSED,
         STOPPING,
         STOPPED,
@@ -224,8 +224,8 @@ public record Snapshot(
         }
     }
 
-    /// @param ordinal 0 for the first topic that was ever created here, then counting; a home and a
-    ///   hue that stay when others come and go. -1 for internal topics
+    /// @param ordinal 0 for the first topic that was ever created here, then counting; it fixes the
+    ///   topic's place and colour when others are created or deleted. -1 for internal topics
     /// @param internal whether it is one of Kafka's own, as `__consumer_offsets`
     /// @param isFedFromOutside whether a client from outside ever produced to it
     /// @param partitions by number
@@ -244,14 +244,14 @@ public record Snapshot(
     }
 
     /// @param replicas broker ids, the preferred leader first
-    /// @param adding those among them that a reassignment brings (KIP-455)
-    /// @param removing those among them that it takes away when the others are in sync
+    /// @param adding those among them that a reassignment adds (KIP-455)
+    /// @param removing those among them that it removes when the others are in sync
     /// @param proposedIsr what the leader asked the controller for, which has not decided; empty
     ///   when it asks for nothing
     /// @param elr brokers that are not in sync and yet have all that is committed, so that they may
     ///   lead when nobody is in sync (KIP-966)
     /// @param leader -1 when it has none
-    /// @param logs one for each replica that was ever told of, by node
+    /// @param logs one for each replica that was ever reported, by node
     /// @param lost offsets of records that were acknowledged and are gone
     /// @param recordsPerSecond appended by leaders, in the second before the last append
     /// @param batches appended by leaders since the first event
@@ -271,7 +271,7 @@ public record Snapshot(
             int recordsPerSecond,
             long batches,
             long suppressedBatches) {
-        /// The first of the replicas: who leads when all is well. -1 when there are none.
+        /// The first of the replicas, which usually leads; -1 when there are none.
         public int preferredLeader() {
             return replicas.isEmpty() ? -1 : replicas.getFirst();
         }
@@ -316,11 +316,12 @@ public record Snapshot(
         }
     }
 
-    /// One copy of a partition, as its own node told it. After the node's end it stays as it was.
+    /// One replica of a partition, as its node reported it. It does not change after the node's
+    /// end.
     ///
     /// @param logEndOffset one past the last record
     /// @param epochs where each leader epoch starts, oldest first
-    /// @param ghosts what was cut off, oldest first, at most [SnapshotLimits#GHOSTS_MAX]
+    /// @param ghosts truncated records, oldest first, at most [SnapshotLimits#GHOSTS_MAX]
     /// @param lost the part of this log that was acknowledged and that the leader does not hold
     /// @param compactedTo below this offset only the last record of each key is left; 0 where
     ///   nothing was compacted since the first event
@@ -375,7 +376,7 @@ public record Snapshot(
                     transactions, each -> each.producerId() == producerId && each.contains(offset));
         }
 
-        /// The leader epoch of the record at an offset; -1 when this log never told.
+        /// The leader epoch of the record at an offset; -1 when this log never reported it.
         public int epochAt(long offset) {
             return epochOf(epochs, offset);
         }
@@ -416,7 +417,7 @@ public record Snapshot(
         return epoch;
     }
 
-    /// Offsets from `from` up to, and without, `to`.
+    /// Offsets from `from`, inclusive, to `to`, exclusive.
     public record Range(long from, long to) {
         public long size() {
             return to - from;
@@ -427,18 +428,19 @@ public record Snapshot(
         }
     }
 
-    /// Records that a follower cut off its log.
+    /// Records that a follower truncated.
     ///
     /// @param lost the acknowledged ones among them
     /// @param epochs where each of their leader epochs started, oldest first
     public record Ghost(Range range, long atMs, List<Range> lost, List<Event.EpochStart> epochs) {
-        /// The leader epoch that the record at an offset had; -1 when the log never told.
+        /// The leader epoch that the record at an offset had; -1 when the log never reported it.
         public int epochAt(long offset) {
             return epochOf(epochs, offset);
         }
     }
 
-    /// A client as the brokers and, in the app, its own results tell of it. Nodes are no clients.
+    /// A client, as the brokers report it and, in the app, as it reports itself. Nodes are not
+    /// clients.
     ///
     /// @param name its client id
     /// @param inApp whether the lesson started it; others come from outside
@@ -452,10 +454,10 @@ public record Snapshot(
     /// @param gone why it stopped, empty while it is here
     /// @param exception the class of the exception that ended an in-app client, empty for none
     /// @param links one for each node it has talked to, by node
-    /// @param readReplicas where leaders last told it to read, for partitions that it is not to
-    ///   read from them
-    /// @param requests how many the brokers took from it, by Kafka's names of their APIs
-    /// @param errors how many answers told it of one, by Kafka's names of the first error in each
+    /// @param readReplicas its preferred read replicas, for partitions that it does not read from
+    ///   the leader
+    /// @param requests how many the brokers received from it, by Kafka's names of their APIs
+    /// @param errors how many responses had an error, by Kafka's names of the first error in each
     public record ClientView(
             String name,
             boolean inApp,
@@ -524,13 +526,13 @@ public record Snapshot(
     /// A consumer's own totals.
     public record Consumed(long consumed, long duplicates) {}
 
-    /// What a client and a node have to do with one another.
+    /// The traffic between a client and a node.
     ///
     /// @param connections open ones
-    /// @param produced the partitions it lately sent Produce for, at most
+    /// @param produced the partitions it recently sent Produce for, at most
     ///   [SnapshotLimits#LINK_PARTITIONS_MAX]
-    /// @param fetched the partitions it lately sent Fetch for, as many
-    /// @param requestsPerSecond taken in the last second
+    /// @param fetched the partitions it recently sent Fetch for, as many
+    /// @param requestsPerSecond received in the last second
     /// @param lastApi empty before the first request
     public record Link(
             int node,
@@ -541,13 +543,13 @@ public record Snapshot(
             String lastApi,
             long lastAtMs) {}
 
-    /// A group, as its coordinator last told.
+    /// A group, as its coordinator last reported it.
     ///
     /// @param generation its generation, or group epoch
     /// @param lags by partition: all that are assigned or committed
     /// @param lagHistory total lag, oldest first, one each [SnapshotLimits#LAG_SAMPLE_MS];
     ///   [Lag#UNKNOWN] while it was not known
-    /// @param past what became of it lately; [GroupHistory#NONE] when that is not kept
+    /// @param past its recent history; [GroupHistory#NONE] when that is not kept
     public record GroupView(
             String name,
             int coordinator,
@@ -560,7 +562,7 @@ public record Snapshot(
             List<Lag> lags,
             List<Long> lagHistory,
             GroupHistory past) {
-        /// Not before its first commit.
+        /// False before its first commit.
         public boolean isLagKnown() {
             return totalLag() != Lag.UNKNOWN;
         }
@@ -619,17 +621,17 @@ public record Snapshot(
         }
     }
 
-    /// A request that a node took, and what became of it.
+    /// A request that a node received, and its outcome.
     ///
     /// @param seq grows by one a request over the whole run
     /// @param from the client's id, or `broker 2`
     /// @param fromNode [Event#OUTSIDE] for a client
     /// @param version of the API
-    /// @param connection of the node that took it, and the request's number on it
+    /// @param connection of the node that received it, and the request's number on it
     /// @param subject in the node's words; may be empty
     /// @param about the partitions that it is about and that exist
     /// @param recordBytes of the records in the answer
-    /// @param endedAtMs when it was answered or its connection went; -1 while it waits
+    /// @param endedAtMs when it was answered or its connection closed; -1 while it waits
     /// @param error Kafka's name of the first error in the answer, `NONE`, or empty without an
     ///   answer
     public record Message(
@@ -661,18 +663,18 @@ public record Snapshot(
         ANSWERED,
         /// Done, and no answer was due: Produce with acks=0.
         UNANSWERED,
-        /// The connection, or the node, went first.
+        /// The connection closed, or the node ended, before the response.
         CUT
     }
 
-    /// One line of the story.
+    /// One line of the activity list.
     ///
     /// @param seq grows by one a line over the whole run, so that a line keeps its identity
     public record ActivityLine(
             long seq, long atMs, Severity severity, String text, Subject about) {}
 
     public enum Severity {
-        /// It got better, or just moved on.
+        /// Neither good nor bad.
         PLAIN,
         GOOD,
         WARNING,
@@ -757,7 +759,7 @@ public record Snapshot(
         return first(clients, client -> client.name().equals(name));
     }
 
-    /// What a client goes by; null when nobody told.
+    /// A client's cached metadata; null when it reported none.
     public @Nullable ClientMetadata metadataOf(String client) {
         return first(clientMetadata, metadata -> metadata.client().equals(client));
     }

@@ -2,11 +2,11 @@ package dev.vitrine.projection.snapshot;
 
 /// How much a snapshot keeps of each kind, and for how long.
 public final class SnapshotLimits {
-    /// Requests kept of clients, and as many of nodes. Older ones go; if they were not a second
-    /// old, the snapshot says sampled.
+    /// How many requests of clients are kept, and as many of nodes. If one is dropped before it is
+    /// a second old, the snapshot is marked as sampled.
     public static final int MESSAGES_MAX = 1_024;
 
-    /// Runs of heartbeats and empty fetches kept; the oldest go.
+    /// Runs of heartbeats and empty fetches kept; the oldest are dropped.
     public static final int BEATS_MAX = 512;
 
     /// How long a run of them is at most.
@@ -18,37 +18,37 @@ public final class SnapshotLimits {
     /// The time over which a node's requests are counted together.
     public static final long FLOW_MS = 250;
 
-    /// Counts of requests kept, of all nodes; the oldest go.
+    /// Counts of requests kept, of all nodes; the oldest are dropped.
     public static final int FLOWS_MAX = 4_000;
 
-    /// Starts and ends of nodes kept; the oldest go.
+    /// Starts and ends of nodes kept; the oldest are dropped.
     public static final int LIVES_MAX = 256;
 
-    /// Lines of the story kept; the oldest go.
+    /// Activity lines kept; the oldest are dropped.
     public static final int ACTIVITY_MAX = 500;
 
-    /// Truncations remembered of one log; the oldest go.
+    /// Truncations kept of one log; the oldest are dropped.
     public static final int GHOSTS_MAX = 8;
 
-    /// Ended transactions remembered of one log; the oldest go.
+    /// Ended transactions kept of one log; the oldest are dropped.
     public static final int LOG_TRANSACTIONS_MAX = 1_000;
 
     /// Transactional ids shown; more are left out.
     public static final int TRANSACTIONAL_IDS_MAX = 1_000;
 
-    /// Steps remembered of one transactional id; the oldest go.
+    /// Steps kept of one transactional id; the oldest are dropped.
     public static final int TRANSACTION_STEPS_MAX = 200;
 
-    /// Clients shown; more are left out, and the story says so once.
+    /// Clients shown; more are left out, and one activity line says so.
     public static final int CLIENTS_MAX = 200;
 
-    /// Connections and waiting requests followed; beyond it links and answers go unseen.
+    /// Connections and waiting requests tracked; further links and responses are not shown.
     public static final int CONNECTIONS_MAX = 10_000;
 
     /// Groups shown; more are left out.
     public static final int GROUPS_MAX = 1_000;
 
-    /// Partitions with commits followed in one group; more are left out.
+    /// Partitions with commits tracked in one group; more are left out.
     public static final int GROUP_PARTITIONS_MAX = 10_000;
 
     /// Partitions named by a link, in each direction; more are left out.
@@ -57,7 +57,7 @@ public final class SnapshotLimits {
     /// How long a link keeps a partition that no request names any more.
     public static final long LINK_FRESH_MS = 5_000;
 
-    /// How long a client that went stays on the stage.
+    /// How long a client stays on the stage after it left.
     public static final long GONE_CLIENT_KEPT_MS = 15_000;
 
     /// Time between two lag samples of a group.
@@ -69,19 +69,19 @@ public final class SnapshotLimits {
     /// Topics that could not be created, with their reasons; more are left out.
     public static final int MISSING_TOPICS_MAX = 100;
 
-    /// Changes kept for "why?"; of an older one the cause is forgotten.
+    /// Changes kept for *Why?*; the cause of an older one is unknown.
     public static final int CHANGES_MAX = 4_000;
 
-    /// Votes kept; the oldest go.
+    /// Votes kept; the oldest are dropped.
     public static final int BALLOTS_MAX = 64;
 
-    /// Records of metadata kept in words; the oldest go.
+    /// Metadata records kept as text; the oldest are dropped.
     public static final int METADATA_RECORDS_MAX = 200;
 
     /// Violations kept of one invariant; all are counted.
     public static final int VIOLATIONS_MAX = 8;
 
-    /// Of how many places that one invariant is not checked of it is said why; all are counted.
+    /// Exemptions of one invariant that are kept with their reason; all are counted.
     public static final int EXEMPT_MAX = 8;
 
     /// Seconds kept of the metrics: five minutes.
@@ -96,10 +96,10 @@ public final class SnapshotLimits {
     /// Groups whose lag is charted; more are left out.
     public static final int CHARTED_GROUPS_MAX = 8;
 
-    /// Frames that wait on their way and are told apart; more are counted.
+    /// Waiting frames that are listed one by one; more are only counted.
     public static final int PARKED_MAX = 200;
 
-    /// Clients whose id starts so are the app's own eyes and hands, not part of the picture.
+    /// Clients whose id has this prefix are the app's own helpers, and are not shown.
     public static final String HIDDEN_CLIENT_PREFIX = "vitrine.";
 
     private SnapshotLimits() {}

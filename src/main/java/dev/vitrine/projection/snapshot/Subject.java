@@ -1,6 +1,6 @@
 package dev.vitrine.projection.snapshot;
 
-/// Something on the stage that can be selected, inspected and told about.
+/// Something on the stage that can be selected, inspected and described.
 public sealed interface Subject {
     record OfNode(int node) implements Subject {}
 
@@ -20,7 +20,7 @@ public sealed interface Subject {
     /// A request and its answer, by [Snapshot.Message#seq].
     record OfMessage(long seq) implements Subject {}
 
-    /// A frame that waits on its way, by its number.
+    /// A frame that waits in transit, by its number.
     record OfFrame(long frame) implements Subject {}
 
     /// The cluster as a whole.

@@ -35,8 +35,6 @@ public final class TopicsFold implements Copyable {
     /// restore a topic.
     private static final int DELETED_MAX = 1_000;
 
-    /// The prefix of a topic's name in the resource of a setting.
-
     private final ActivityLog activity;
 
     private final NodesFold nodes;
