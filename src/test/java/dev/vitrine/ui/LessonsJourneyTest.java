@@ -46,11 +46,13 @@ final class LessonsJourneyTest {
                     .isEqualTo(LessonModel.Progress.DONE);
             assertThat(open.shown().partition("orders", 0)).isNotNull();
 
+            open.exploreFreely();
             open.press("#restart-lesson");
             Await.until("the first step again", () -> tells(lesson, first, 0));
             Await.until("what it points at", () -> open.hasElement("replica-orders-0@1"));
             assertThat(open.partition("orders", 0).highWatermark()).isZero();
 
+            open.exploreFreely();
             open.press("#leave-lesson");
             Await.until(
                     "the list", () -> open.window().scene().lookup("#resume-first-record") != null);
