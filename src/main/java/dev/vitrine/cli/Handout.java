@@ -149,8 +149,8 @@ final class Handout implements Callable<Integer> {
         }
 
         @Override
-        public void follow(ViewDirective.Resolved aim) {
-            stage.follow(aim);
+        public void follow(ViewDirective.Resolved directive) {
+            stage.follow(directive);
         }
 
         @Override

@@ -215,7 +215,7 @@ final class Serve implements Callable<Integer> {
     private static String answer(ActionExecutor executor, DilatableClock clock, String line) {
         try {
             Action action = executor.read(line);
-            CompletableFuture<Void> effect = executor.carryOut(action, false);
+            CompletableFuture<Void> effect = executor.execute(action, false);
             if (action.needsRunningTime() && clock.isPaused()) {
                 // Do not wait: the line that resumes time comes later on this input.
                 return "done: " + action.text() + "; it ends when time goes on";

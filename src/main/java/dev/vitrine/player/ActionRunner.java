@@ -107,7 +107,7 @@ final class ActionRunner {
             audience.onAction(action.text());
         }
         makeRoom(action);
-        carryOut(action, true);
+        execute(action, true);
         script.add(action);
         if (action instanceof Action.Time(TimeCommand command)) {
             isPausedByLesson = command.leavesStandstill(isPausedByLesson);
@@ -123,7 +123,7 @@ final class ActionRunner {
                     default -> "";
                 };
         if (!client.isEmpty() && !script.isRunning(client) && !hasEffect(action)) {
-            carryOut(new Action.StopClient(client), true);
+            execute(new Action.StopClient(client), true);
         }
     }
 
@@ -131,11 +131,11 @@ final class ActionRunner {
     ///
     /// @param scripted true for a step of the lesson, false for a user
     /// @throws LessonFailedException if it does not take effect
-    void carryOut(Action action, boolean scripted) throws InterruptedException {
+    void execute(Action action, boolean scripted) throws InterruptedException {
         if (!hasEffect(action)) {
             awaitStopped(action);
             awaitLeft(action);
-            CompletableFuture<Void> effect = executor.carryOut(action, scripted);
+            CompletableFuture<Void> effect = executor.execute(action, scripted);
             if (action instanceof Action.Unawaited) {
                 unawaited.add(effect);
                 return;

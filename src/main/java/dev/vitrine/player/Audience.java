@@ -61,7 +61,7 @@ public interface Audience {
 
     /// What the window should show during a step; [ViewDirective.Resolved#UNCHANGED] if the step
     /// does not say.
-    default void onLook(ViewDirective.Resolved aim) {}
+    default void onLook(ViewDirective.Resolved directive) {}
 
     /// One or two sentences, before the step acts.
     default void onNarration(String words) {}

@@ -146,7 +146,7 @@ final class ChallengeRun {
     /// The facts are checked: producers that send by themselves continue.
     void goOn() throws InterruptedException {
         for (String client : stopped) {
-            runner.carryOut(new Action.ResumeClient(client), true);
+            runner.execute(new Action.ResumeClient(client), true);
         }
         stopped = List.of();
     }

@@ -61,8 +61,8 @@ public abstract class ForwardingAudience implements Audience {
     }
 
     @Override
-    public void onLook(ViewDirective.Resolved aim) {
-        next().onLook(aim);
+    public void onLook(ViewDirective.Resolved directive) {
+        next().onLook(directive);
     }
 
     @Override

@@ -440,8 +440,8 @@ public final class Player implements AutoCloseable {
     ///
     /// @param scripted true for a step of the lesson, false for a user
     /// @throws LessonFailedException if it does not take effect
-    public void carryOut(Action action, boolean scripted) throws InterruptedException {
-        runner.carryOut(action, scripted);
+    public void execute(Action action, boolean scripted) throws InterruptedException {
+        runner.execute(action, scripted);
     }
 
     /// Stops the clients and the cluster. A running lesson must be interrupted first.

@@ -26,8 +26,8 @@ record LiveData(LiveRun run) implements RunData {
     }
 
     @Override
-    public Ledger.Book book() {
-        return run.workload().ledger().book();
+    public Ledger.Report report() {
+        return run.workload().ledger().report();
     }
 
     @Override

@@ -37,8 +37,8 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
     private static final int COMPACTED_MAX = 10_000;
 
     @Override
-    public Ledger.Book book() {
-        return ledger.book();
+    public Ledger.Report report() {
+        return ledger.report();
     }
 
     @Override

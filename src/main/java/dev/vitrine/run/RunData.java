@@ -24,7 +24,7 @@ public interface RunData {
     LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax);
 
     /// The totals of the ledger.
-    Ledger.Book book();
+    Ledger.Report report();
 
     /// Null when nothing is known.
     @Nullable RecordFate fate(RecordId id);

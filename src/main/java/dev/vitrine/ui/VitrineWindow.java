@@ -670,17 +670,17 @@ public final class VitrineWindow implements AutoCloseable {
         }
     }
 
-    private void applyStyle(Appearance.Style dress) {
-        stage.setTheme(dress.theme());
-        films.setTheme(dress.theme());
-        stage.setResolution(dress.factor());
-        stage.setTravelMs(dress.still() ? 0 : DrawingView.TRAVEL_MS);
-        drawer.setTheme(dress.theme());
-        drawer.view().setResolution(dress.factor());
-        inspector.setTheme(dress.theme());
-        metrics.dress(dress.theme(), dress.factor());
-        lessonLayout.dress(dress);
-        panelsGlossary.dress(dress.theme(), dress.factor());
+    private void applyStyle(Appearance.Style style) {
+        stage.setTheme(style.theme());
+        films.setTheme(style.theme());
+        stage.setResolution(style.factor());
+        stage.setTravelMs(style.still() ? 0 : DrawingView.TRAVEL_MS);
+        drawer.setTheme(style.theme());
+        drawer.view().setResolution(style.factor());
+        inspector.setTheme(style.theme());
+        metrics.applyTheme(style.theme(), style.factor());
+        lessonLayout.applyTheme(style);
+        panelsGlossary.applyTheme(style.theme(), style.factor());
     }
 
     /// In projector mode the stage gets more room. The panels are restored afterwards.

@@ -80,7 +80,7 @@ public final class Ledger {
     /// @param forgotten number of records that are no longer tracked
     /// @param errors number of failures per error since the start
     /// @param newest its last records, oldest first, at most [ProducerTotals#NEWEST_MAX]
-    public record ProducerBook(
+    public record ProducerReport(
             String producer,
             Produced totals,
             long unconfirmed,
@@ -89,11 +89,11 @@ public final class Ledger {
             Map<String, Long> errors,
             List<RecordFate> newest) {}
 
-    public record ConsumerBook(String consumer, Consumed totals) {}
+    public record ConsumerReport(String consumer, Consumed totals) {}
 
     /// All producers and consumers by name, at one moment.
-    public record Book(List<ProducerBook> producers, List<ConsumerBook> consumers) {
-        public static final Book EMPTY = new Book(List.of(), List.of());
+    public record Report(List<ProducerReport> producers, List<ConsumerReport> consumers) {
+        public static final Report EMPTY = new Report(List.of(), List.of());
     }
 
     /// The records that an audit looks for.
@@ -389,9 +389,9 @@ public final class Ledger {
     }
 
     /// All totals at one moment.
-    public Book book() {
+    public Report report() {
         synchronized (lock) {
-            return state.book();
+            return state.report();
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 /// @param positions of groups, and of consumers without one
 public record LedgerPage(
         String run,
-        Ledger.Book book,
+        Ledger.Report report,
         Map<RecordId, RecordFate> fates,
         Map<LedgerState.Reader, GroupPosition> positions) {
     /// Null if no consumer of this process has read the partition for the group.

@@ -2,11 +2,11 @@ package dev.vitrine.workload;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Copyable;
-import dev.vitrine.workload.Ledger.Book;
 import dev.vitrine.workload.Ledger.Consumed;
-import dev.vitrine.workload.Ledger.ConsumerBook;
-import dev.vitrine.workload.Ledger.ProducerBook;
+import dev.vitrine.workload.Ledger.ConsumerReport;
+import dev.vitrine.workload.Ledger.ProducerReport;
 import dev.vitrine.workload.Ledger.Read;
+import dev.vitrine.workload.Ledger.Report;
 
 import org.jspecify.annotations.Nullable;
 
@@ -278,11 +278,11 @@ public final class LedgerState implements Copyable {
         return Collections.unmodifiableCollection(fates.values());
     }
 
-    Book book() {
-        List<ProducerBook> producers = new ArrayList<>();
+    Report report() {
+        List<ProducerReport> producers = new ArrayList<>();
         totals.forEach((producer, totals) ->
                 producers.add(
-                        new ProducerBook(
+                        new ProducerReport(
                                 producer,
                                 totals.totals(),
                                 totals.unconfirmed(),
@@ -293,16 +293,16 @@ public final class LedgerState implements Copyable {
                                         .map(fates::get)
                                         .filter(Objects::nonNull)
                                         .toList())));
-        List<ConsumerBook> consumers = new ArrayList<>();
-        reads.keySet().forEach(name -> consumers.add(new ConsumerBook(name, consumed(name))));
-        return new Book(producers, consumers);
+        List<ConsumerReport> consumers = new ArrayList<>();
+        reads.keySet().forEach(name -> consumers.add(new ConsumerReport(name, consumed(name))));
+        return new Report(producers, consumers);
     }
 
     /// A copy of the current state.
     public LedgerPage page() {
         return new LedgerPage(
                 run,
-                book(),
+                report(),
                 Collections.unmodifiableMap(new LinkedHashMap<>(fates)),
                 Collections.unmodifiableMap(new LinkedHashMap<>(positions)));
     }

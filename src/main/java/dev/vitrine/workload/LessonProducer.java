@@ -391,7 +391,7 @@ public final class LessonProducer {
         for (long left = due; left > 0; left--) {
             TransactionCall call = transactions.hasOwn() ? null : nextCall();
             if (call != null) {
-                transactions.carryOut(call);
+                transactions.execute(call);
             } else if (isCallNext()) {
                 // It comes after the records that were requested before it.
                 transactions.commitOwn();

@@ -72,7 +72,7 @@ final class ProducerTransactions {
         return isOwn;
     }
 
-    void carryOut(TransactionCall call) {
+    void execute(TransactionCall call) {
         switch (call) {
             case BEGIN -> begin();
             case COMMIT -> end(this::commit);

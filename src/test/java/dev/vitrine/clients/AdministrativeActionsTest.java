@@ -53,27 +53,27 @@ class AdministrativeActionsTest {
                 Workload workload = kafka.workload()) {
             ActionExecutor hand =
                     new ActionExecutor(kafka.cluster, workload, TimingPreset.CLASSROOM);
-            hand.carryOut(new Action.CreateTopic(orders(List.of(1, 2))), true).join();
+            hand.execute(new Action.CreateTopic(orders(List.of(1, 2))), true).join();
             kafka.until("orders is in sync", now -> isr(now).size() == 2);
 
             List<List<Integer>> more = List.of(List.of(2, 3), List.of(3, 1));
-            hand.carryOut(new Action.CreatePartitions("orders", 3, more), true).join();
+            hand.execute(new Action.CreatePartitions("orders", 3, more), true).join();
             kafka.until("there are three", now -> now.topic("orders").partitions().size() == 3);
             assertThat(kafka.describe("orders").partitions()).hasSize(3);
             assertThat(kafka.describe("orders").partitions().getLast().replicas())
                     .extracting(node -> node.id())
                     .containsExactly(3, 1);
 
-            hand.carryOut(new Action.Reassign(ORDERS, List.of(3, 1)), true).join();
+            hand.execute(new Action.Reassign(ORDERS, List.of(3, 1)), true).join();
             kafka.until("broker 2 has left", now -> replicas(now).equals(List.of(3, 1)));
             assertThat(first(kafka).replicas()).extracting(node -> node.id()).containsExactly(3, 1);
             assertThat(first(kafka).leader().id()).isEqualTo(1);
 
-            hand.carryOut(new Action.Elect(ORDERS, false), true).join();
+            hand.execute(new Action.Elect(ORDERS, false), true).join();
             kafka.until("broker 3 leads", now -> now.partition("orders", 0).leader() == 3);
             assertThat(first(kafka).leader().id()).isEqualTo(3);
 
-            hand.carryOut(new Action.DeleteTopic("orders"), true).join();
+            hand.execute(new Action.DeleteTopic("orders"), true).join();
             kafka.until("orders is gone", now -> now.topic("orders") == null);
             assertThat(kafka.admin.listTopics().names().get()).doesNotContain("orders");
         }
@@ -85,34 +85,34 @@ class AdministrativeActionsTest {
                 Workload workload = kafka.workload()) {
             ActionExecutor hand =
                     new ActionExecutor(kafka.cluster, workload, TimingPreset.PRODUCTION);
-            hand.carryOut(new Action.CreateTopic(orders(List.of(1))), true).join();
-            hand.carryOut(new Action.CreatePartitions("orders", 2, List.of()), true).join();
+            hand.execute(new Action.CreateTopic(orders(List.of(1))), true).join();
+            hand.execute(new Action.CreatePartitions("orders", 2, List.of()), true).join();
             Action consumer = new Action.StartConsumer(ConsumerPlan.of("till", "tills", "orders"));
-            hand.carryOut(consumer, true).join();
-            hand.carryOut(new Action.StartProducer(SHOP), true).join();
-            hand.carryOut(new Action.Send("shop", 5, 0), true).join();
-            hand.carryOut(new Action.Send("shop", 5, 1), true).join();
+            hand.execute(consumer, true).join();
+            hand.execute(new Action.StartProducer(SHOP), true).join();
+            hand.execute(new Action.Send("shop", 5, 0), true).join();
+            hand.execute(new Action.Send("shop", 5, 1), true).join();
             kafka.until("all is read", now -> consumed(now) == 10);
 
             Action.Administrative toBeginning = offsets(NewOffsets.ALL_PARTITIONS, new Beginning());
-            assertThatThrownBy(() -> hand.carryOut(toBeginning, true))
+            assertThatThrownBy(() -> hand.execute(toBeginning, true))
                     .isInstanceOf(WorkloadException.class)
                     .hasMessageStartingWith(
                             "cannot set the offsets of group tills while it has members: stop its"
                                     + " consumers first");
 
-            hand.carryOut(new Action.StopClient("till"), true).join();
+            hand.execute(new Action.StopClient("till"), true).join();
             kafka.until("the group is empty", now -> now.group("tills").members().isEmpty());
             assertThat(committed(kafka)).containsExactly(5L, 5L);
 
-            hand.carryOut(toBeginning, true).join();
+            hand.execute(toBeginning, true).join();
             assertThat(committed(kafka)).containsExactly(0L, 0L);
-            hand.carryOut(offsets(0, new End()), true).join();
+            hand.execute(offsets(0, new End()), true).join();
             assertThat(committed(kafka)).containsExactly(5L, 0L);
-            hand.carryOut(offsets(1, new At(3)), true).join();
+            hand.execute(offsets(1, new At(3)), true).join();
             assertThat(committed(kafka)).containsExactly(5L, 3L);
 
-            hand.carryOut(consumer, true).join();
+            hand.execute(consumer, true).join();
             kafka.until("two are read again", now -> consumed(now) == 12);
         }
     }
@@ -142,13 +142,13 @@ class AdministrativeActionsTest {
                 Workload workload = kafka.workload()) {
             ActionExecutor hand =
                     new ActionExecutor(kafka.cluster, workload, TimingPreset.CLASSROOM);
-            hand.carryOut(Action.of(new Fault.Kill(2, false)), true).join();
+            hand.execute(Action.of(new Fault.Kill(2, false)), true).join();
 
             CompletableFuture<Void> created =
-                    hand.carryOut(
+                    hand.execute(
                             new Action.Unawaited(new Action.CreateTopic(orders(List.of(1)))), true);
             assertThat(created).isNotDone();
-            hand.carryOut(Action.of(new Fault.Restart(2)), true).join();
+            hand.execute(Action.of(new Fault.Restart(2)), true).join();
 
             kafka.until("orders is there", now -> now.topic("orders") != null);
             assertThat(kafka.describe("orders").partitions()).hasSize(1);
@@ -162,19 +162,19 @@ class AdministrativeActionsTest {
                 Workload workload = kafka.workload()) {
             ActionExecutor hand =
                     new ActionExecutor(kafka.cluster, workload, TimingPreset.CLASSROOM);
-            hand.carryOut(Action.parse("hold CREATE_TOPICS 1->2 controller"), true).join();
+            hand.execute(Action.parse("hold CREATE_TOPICS 1->2 controller"), true).join();
             Action.Administrative creation = new Action.CreateTopic(orders(List.of(1)));
-            CompletableFuture<Void> created = hand.carryOut(new Action.Unawaited(creation), true);
+            CompletableFuture<Void> created = hand.execute(new Action.Unawaited(creation), true);
             kafka.until("it is asked", now -> now.traffic().held() == 1);
-            hand.carryOut(Action.parse("deliver CREATE_TOPICS 1->2 controller"), true).join();
+            hand.execute(Action.parse("deliver CREATE_TOPICS 1->2 controller"), true).join();
             kafka.until(
                     "it is answered",
                     now -> now.traffic().waiting().stream().anyMatch(Held::isAnswer));
-            hand.carryOut(Action.parse("swallow CREATE_TOPICS 1->2 controller"), true).join();
-            hand.carryOut(Action.parse("release"), true).join();
+            hand.execute(Action.parse("swallow CREATE_TOPICS 1->2 controller"), true).join();
+            hand.execute(Action.parse("release"), true).join();
 
             assertThat(created).succeedsWithin(LiveCluster.PATIENCE);
-            assertThatThrownBy(() -> hand.carryOut(creation, true))
+            assertThatThrownBy(() -> hand.execute(creation, true))
                     .hasMessageContaining("already exists");
         }
     }

@@ -92,7 +92,7 @@ final class ChallengeLimitsTest {
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();
             // After the test everything is allowed.
-            player.run().executor().carryOut(new Action.Send("shop", 1, -1), false).join();
+            player.run().executor().execute(new Action.Send("shop", 1, -1), false).join();
         }
     }
 

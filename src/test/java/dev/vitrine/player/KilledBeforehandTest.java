@@ -202,7 +202,7 @@ final class KilledBeforehandTest {
                 heard.add("(kills " + node + ")");
                 player.run()
                         .executor()
-                        .carryOut(Action.of(new Fault.Kill(node, false)), false)
+                        .execute(Action.of(new Fault.Kill(node, false)), false)
                         .join();
                 observer.await(now -> leadsNothing(now, node), EFFECT_MS_MAX);
             }

@@ -128,7 +128,7 @@ final class PlayerTest {
                                 public void awaitContinue() {
                                     player.run()
                                             .executor()
-                                            .carryOut(
+                                            .execute(
                                                     Action.of(new TimeCommand.StandStill()), false);
                                 }
 
@@ -142,7 +142,7 @@ final class PlayerTest {
                                     told.add("time stands still");
                                     player.run()
                                             .executor()
-                                            .carryOut(Action.of(new TimeCommand.GoOn()), false);
+                                            .execute(Action.of(new TimeCommand.GoOn()), false);
                                 }
                             });
 

@@ -64,7 +64,7 @@ final class PlayerWithStudentTest {
         SnapshotFeed feed;
 
         void act(Action action) {
-            player.run().executor().carryOut(action, false).join();
+            player.run().executor().execute(action, false).join();
         }
 
         void kill(int broker) {

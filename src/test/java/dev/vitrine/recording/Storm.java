@@ -67,7 +67,7 @@ final class Storm {
                 account.apply(entry);
                 if (entries.incrementAndGet() % 10 == 0 || ledger.containsKey(atMs)) {
                     LedgerPage page = account.page();
-                    assertThat(page.book()).isEqualTo(workload.ledger().book());
+                    assertThat(page.report()).isEqualTo(workload.ledger().report());
                     ledger.put(atMs, page);
                 }
             });

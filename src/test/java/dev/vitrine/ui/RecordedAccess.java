@@ -61,8 +61,8 @@ record RecordedAccess(LessonMoment moment, LedgerPage ledger)
     }
 
     @Override
-    public Ledger.Book book() {
-        return ledger.book();
+    public Ledger.Report report() {
+        return ledger.report();
     }
 
     @Override

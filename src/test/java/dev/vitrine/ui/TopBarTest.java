@@ -78,7 +78,7 @@ class TopBarTest {
     private static TopBar bar(String where, ClusterStatus status) {
         TopBar bar = new TopBar();
         Scene scene = new Scene(new StackPane(new VBox(bar.row())));
-        Theme.DARK.dress(scene);
+        Theme.DARK.applyTo(scene);
         scene.getStylesheets().add(PanelStyles.sheet());
         if (where.equals(FREE_PLAY)) {
             bar.breadcrumb(() -> where);
@@ -234,7 +234,7 @@ class TopBarTest {
         Fx.on(() -> {
             MenuButton menu = new MenuButton("More", null, new MenuItem("Open"));
             Scene scene = new Scene(new StackPane(menu));
-            theme.dress(scene);
+            theme.applyTo(scene);
             scene.getStylesheets().add(PanelStyles.sheet());
             Stage stage = new Stage();
             stage.setScene(scene);

@@ -108,7 +108,7 @@ final class LedgerLiveTest {
                 return now;
             }
             if (System.nanoTime() > endNanos) {
-                throw new AssertionError("never: " + what + "; " + workload.ledger().book());
+                throw new AssertionError("never: " + what + "; " + workload.ledger().report());
             }
             subscription.await(LOOK);
         }
@@ -120,10 +120,10 @@ final class LedgerLiveTest {
     }
 
     private Map<RecordStatus, Long> standings(String producer) {
-        return workload.ledger().book().producers().stream()
-                .filter(book -> book.producer().equals(producer))
+        return workload.ledger().report().producers().stream()
+                .filter(report -> report.producer().equals(producer))
                 .findFirst()
-                .map(Ledger.ProducerBook::standings)
+                .map(Ledger.ProducerReport::standings)
                 .orElse(Map.of());
     }
 

@@ -33,7 +33,7 @@ final class LedgerTest {
     void anAccountThatIsGivenTheSameEntriesSaysTheSame() {
         LedgerState account = new LedgerState();
         entries.forEach(account::apply);
-        assertThat(account.book()).isEqualTo(ledger.book());
+        assertThat(account.report()).isEqualTo(ledger.report());
         assertThat(account.fates()).containsExactlyElementsOf(ledger.fates(fate -> true));
         assertThat(Keyframe.of(account).restore().page()).isEqualTo(account.page());
     }
@@ -105,12 +105,12 @@ final class LedgerTest {
 
         assertThat(audit(all(2), 2).undecided()).as("it may be under way").isEqualTo(1);
         assertThat(ledger.produced("app").lost()).isZero();
-        assertThat(book().standings())
+        assertThat(report().standings())
                 .isEqualTo(Map.of(RecordStatus.UNCONFIRMED, 1L, RecordStatus.COMMITTED, 2L));
         assertThat(audit(all(2), 2)).isEqualTo(new Ledger.Audited(List.of(), 0));
         assertThat(ledger.produced("app").lost()).isEqualTo(1);
-        assertThat(book().standings()).containsEntry(RecordStatus.NEVER_CONFIRMED, 1L);
-        assertThat(book().unconfirmed()).isEqualTo(3);
+        assertThat(report().standings()).containsEntry(RecordStatus.NEVER_CONFIRMED, 1L);
+        assertThat(report().unconfirmed()).isEqualTo(3);
 
         audit(all(3), 3);
         assertThat(ledger.produced("app").lost()).isZero();
@@ -138,8 +138,8 @@ final class LedgerTest {
         assertThat(ledger.produced("app").lost()).isZero();
     }
 
-    private Ledger.ProducerBook book() {
-        return ledger.book().producers().getFirst();
+    private Ledger.ProducerReport report() {
+        return ledger.report().producers().getFirst();
     }
 
     private static AuditedPartition all(int records) {
@@ -158,11 +158,11 @@ final class LedgerTest {
         copies.remove(new RecordId("app", 8));
 
         assertThat(audit(new AuditedPartition(4, 0, copies, occupied, 15), 15).lost()).isEmpty();
-        assertThat(ledger.book().producers().getFirst().standings())
+        assertThat(ledger.report().producers().getFirst().standings())
                 .containsEntry(RecordStatus.REMOVED, 5L);
 
         audit(copiesOf(1, 15), 15, 15);
-        assertThat(ledger.book().producers().getFirst().standings())
+        assertThat(ledger.report().producers().getFirst().standings())
                 .doesNotContainKey(RecordStatus.REMOVED);
     }
 
@@ -201,8 +201,8 @@ final class LedgerTest {
         copies.put(sent.get(6), 1);
         audit(copies, 6, 6);
 
-        Ledger.ProducerBook book = ledger.book().producers().getFirst();
-        assertThat(book.standings())
+        Ledger.ProducerReport report = ledger.report().producers().getFirst();
+        assertThat(report.standings())
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of(
                                 RecordStatus.CONSUMED, 1L,
@@ -212,9 +212,9 @@ final class LedgerTest {
                                 RecordStatus.FAILED, 1L,
                                 RecordStatus.FAILED_YET_STORED, 1L,
                                 RecordStatus.PENDING, 2L));
-        assertThat(book.errors()).containsExactly(Map.entry("TIMEOUT", 2L));
-        assertThat(book.newest()).extracting(RecordFate::id).isEqualTo(sent);
-        assertThat(book.totals()).isEqualTo(new Ledger.Produced(10, 6, 2, 2, 1, 0));
+        assertThat(report.errors()).containsExactly(Map.entry("TIMEOUT", 2L));
+        assertThat(report.newest()).extracting(RecordFate::id).isEqualTo(sent);
+        assertThat(report.totals()).isEqualTo(new Ledger.Produced(10, 6, 2, 2, 1, 0));
         ledger.highWatermark("orders", 0, 6);
         assertThat(ledger.fate(sent.get(4)).standing()).isEqualTo(RecordStatus.COMMITTED);
     }
@@ -298,8 +298,8 @@ final class LedgerTest {
     }
 
     private Map<RecordStatus, Long> standings(String producer) {
-        return ledger.book().producers().stream()
-                .filter(book -> book.producer().equals(producer))
+        return ledger.report().producers().stream()
+                .filter(report -> report.producer().equals(producer))
                 .findFirst()
                 .orElseThrow()
                 .standings();
@@ -313,9 +313,9 @@ final class LedgerTest {
         audit(copiesOf(1, 2), 3, 3);
         send("other", Ledger.RECORDS_MAX - 1);
 
-        Ledger.ProducerBook book = ledger.book().producers().getFirst();
-        assertThat(book.forgotten()).isEqualTo(2);
-        assertThat(book.standings()).containsExactly(Map.entry(RecordStatus.LOST, 1L));
+        Ledger.ProducerReport report = ledger.report().producers().getFirst();
+        assertThat(report.forgotten()).isEqualTo(2);
+        assertThat(report.standings()).containsExactly(Map.entry(RecordStatus.LOST, 1L));
         send("other", 1);
         assertThat(ledger.produced("app"))
                 .as("totals stay")
@@ -436,8 +436,8 @@ final class LedgerTest {
         assertThat(audit(Map.of(), 0, 0))
                 .extracting(RecordFate::offset)
                 .containsExactly(0L, 1L, 2L);
-        assertThat(book().standings()).isEqualTo(Map.of(RecordStatus.LOST, 3L));
-        assertThat(book().unconfirmed()).isZero();
+        assertThat(report().standings()).isEqualTo(Map.of(RecordStatus.LOST, 3L));
+        assertThat(report().unconfirmed()).isZero();
     }
 
     @Test
@@ -525,21 +525,21 @@ final class LedgerTest {
         }
         ledger.failed(send("app", 1).getFirst(), "error 1");
 
-        assertThat(book().errors())
+        assertThat(report().errors())
                 .hasSize(ProducerTotals.ERRORS_MAX)
                 .containsEntry("error 1", 2L)
                 .containsEntry(ProducerTotals.OTHER_ERRORS, 2L);
     }
 
     @Test
-    void bookAndPageSayWhatWasReadAndWhereAGroupIs() {
+    void reportAndPageSayWhatWasReadAndWhereAGroupIs() {
         TopicPartition orders = new TopicPartition("orders", 0);
         RecordId id = send("app", 1).getFirst();
         ledger.read("ann", "billing", id, "orders", 0, 5);
 
-        assertThat(ledger.book().consumers())
+        assertThat(ledger.report().consumers())
                 .containsExactly(
-                        new Ledger.ConsumerBook("ann", new Ledger.Consumed(1, 0, 0, 0, 0, 0)));
+                        new Ledger.ConsumerReport("ann", new Ledger.Consumed(1, 0, 0, 0, 0, 0)));
         assertThat(ledger.reads("ann")).containsExactly(new Ledger.Read(id, "orders", 0, 5));
         assertThat(ledger.position("billing", orders)).isEqualTo(new GroupPosition("ann", 6));
         assertThat(page().position("billing", orders)).isEqualTo(new GroupPosition("ann", 6));

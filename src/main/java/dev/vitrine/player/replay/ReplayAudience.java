@@ -170,7 +170,7 @@ public final class ReplayAudience extends ForwardingAudience {
 
     private void repeat(Action action) throws InterruptedException {
         try {
-            player.carryOut(action, false);
+            player.execute(action, false);
         } catch (LessonFailedException e) {
             differences.add(e.getMessage() + ".");
         } catch (ClusterException | WorkloadException e) {

@@ -115,7 +115,7 @@ public final class ActionExecutor {
     ///   down
     /// @throws ClusterException with one sentence if the action is not possible
     /// @throws dev.vitrine.workload.WorkloadException in the same way
-    public CompletableFuture<Void> carryOut(Action action, boolean scripted) {
+    public CompletableFuture<Void> execute(Action action, boolean scripted) {
         if (!scripted) {
             limits.accept(action);
         }
@@ -125,8 +125,8 @@ public final class ActionExecutor {
     /// Runs a user's action. A client that runs already is stopped first, and starts again with the
     /// other settings.
     ///
-    /// @return as [#carryOut]
-    /// @throws ClusterException as [#carryOut]; if the action is not allowed, the client still runs
+    /// @return as [#execute]
+    /// @throws ClusterException as [#execute]; if the action is not allowed, the client still runs
     @SuppressWarnings("FutureReturnValueIgnored") // StopClient is complete at once, or throws.
     public CompletableFuture<Void> change(Action action) {
         limits.accept(action);

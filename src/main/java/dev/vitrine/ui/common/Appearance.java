@@ -82,7 +82,7 @@ public final class Appearance {
 
     private void update() {
         Style now = style();
-        now.theme().dress(scene);
+        now.theme().applyTo(scene);
         scene.getStylesheets()
                 .addAll(
                         PanelStyles.sheet(),

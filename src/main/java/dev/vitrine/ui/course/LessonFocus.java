@@ -34,21 +34,21 @@ public final class LessonFocus {
         this.tabs = tabs;
     }
 
-    void follow(ViewDirective.Resolved aim) {
-        if (aim.selected() != null) {
-            model.selectionProperty().set(aim.selected());
+    void follow(ViewDirective.Resolved directive) {
+        if (directive.selected() != null) {
+            model.selectionProperty().set(directive.selected());
         }
-        if (!aim.zoom().isEmpty()) {
+        if (!directive.zoom().isEmpty()) {
             if (chosen == null) {
                 before = layout.chosen();
             }
-            chosen = level(aim.zoom());
+            chosen = level(directive.zoom());
             layout.choose(chosen);
         }
-        if (!aim.tab().isEmpty()) {
-            tabs.accept(aim.tab());
+        if (!directive.tab().isEmpty()) {
+            tabs.accept(directive.tab());
         }
-        stage.pointOut(aim.highlighted());
+        stage.pointOut(directive.highlighted());
     }
 
     private static ZoomLevel level(String zoom) {

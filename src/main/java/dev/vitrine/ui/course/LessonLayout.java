@@ -230,20 +230,24 @@ public final class LessonLayout {
     }
 
     /// Shows what a step points at.
-    public void follow(ViewDirective.Resolved aim) {
-        List<Subject> things = new ArrayList<>(aim.highlighted());
-        if (aim.selected() != null) {
-            things.add(aim.selected());
-            view.selectInPicture(aim.selected());
+    public void follow(ViewDirective.Resolved directive) {
+        List<Subject> things = new ArrayList<>(directive.highlighted());
+        if (directive.selected() != null) {
+            things.add(directive.selected());
+            view.selectInPicture(directive.selected());
             // A group that the lesson asks about is shown in full, also in the next steps.
             stage.selectionProperty()
-                    .set(aim.selected() instanceof Subject.OfGroup ? aim.selected() : null);
+                    .set(
+                            directive.selected() instanceof Subject.OfGroup
+                                    ? directive.selected()
+                                    : null);
         }
         List<String> groups = groups(things);
-        boolean compares = aim.tab().equals(GROUPS) && groups.size() > 1;
+        boolean compares = directive.tab().equals(GROUPS) && groups.size() > 1;
         comparison.compare(groups);
-        stage.pointOut(compares && aim.selected() != null ? List.of(aim.selected()) : things);
-        view.showPicture(compares ? comparison : pictures.get(aim.tab()), compares);
+        stage.pointOut(
+                compares && directive.selected() != null ? List.of(directive.selected()) : things);
+        view.showPicture(compares ? comparison : pictures.get(directive.tab()), compares);
     }
 
     private static List<String> groups(List<Subject> things) {
@@ -320,10 +324,10 @@ public final class LessonLayout {
         }
     }
 
-    public void dress(Appearance.Style style) {
+    public void applyTheme(Appearance.Style style) {
         stage.setTheme(style.theme());
         stage.setTravelMs(style.still() ? 0 : DrawingView.TRAVEL_MS);
-        view.dress(style.theme(), style.factor());
+        view.applyTheme(style.theme(), style.factor());
     }
 
     /// Plays at half speed: the cluster and the picture.

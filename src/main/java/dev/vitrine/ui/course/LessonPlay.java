@@ -292,8 +292,8 @@ public final class LessonPlay implements Audience {
     }
 
     @Override
-    public void onLook(ViewDirective.Resolved aim) {
-        show(() -> pointer.accept(aim));
+    public void onLook(ViewDirective.Resolved directive) {
+        show(() -> pointer.accept(directive));
     }
 
     /// An action ends the previous wait.

@@ -267,9 +267,9 @@ public final class Sessions {
                                     lessonModel,
                                     view.model()::snapshot,
                                     Platform::runLater,
-                                    aim -> {
-                                        focus.follow(aim);
-                                        shows.follow(aim);
+                                    directive -> {
+                                        focus.follow(directive);
+                                        shows.follow(directive);
                                     },
                                     shows.begin(started));
                     play = begun;

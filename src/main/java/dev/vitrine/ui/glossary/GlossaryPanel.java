@@ -168,7 +168,7 @@ public final class GlossaryPanel extends VBox {
     }
 
     /// @param factor window pixels per pixel of this panel
-    public void dress(Theme theme, double factor) {
+    public void applyTheme(Theme theme, double factor) {
         this.theme = theme;
         this.resolution = factor;
         fill();

@@ -38,7 +38,7 @@ public final class LessonTranscript implements Audience {
     public interface Stage {
         void begin(Step step);
 
-        void follow(ViewDirective.Resolved aim);
+        void follow(ViewDirective.Resolved directive);
 
         /// Draws the present state.
         ///
@@ -98,8 +98,8 @@ public final class LessonTranscript implements Audience {
     }
 
     @Override
-    public void onLook(ViewDirective.Resolved aim) {
-        stage.follow(aim);
+    public void onLook(ViewDirective.Resolved directive) {
+        stage.follow(directive);
     }
 
     @Override

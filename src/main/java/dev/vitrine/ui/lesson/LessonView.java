@@ -334,9 +334,9 @@ public final class LessonView extends BorderPane {
     }
 
     /// @param factor window pixels per pixel of this view
-    public void dress(Theme theme, double factor) {
+    public void applyTheme(Theme theme, double factor) {
         picture.setTheme(theme);
-        glossary.dress(theme, factor);
+        glossary.applyTheme(theme, factor);
         scaledPicture.setResolution(factor);
         stage.setResolution(factor);
     }

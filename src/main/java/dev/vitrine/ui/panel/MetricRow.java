@@ -36,7 +36,7 @@ public final class MetricRow extends StackPane {
         }
     }
 
-    public void dress(Theme theme, double resolution) {
+    public void applyTheme(Theme theme, double resolution) {
         view.setTheme(theme);
         view.setResolution(resolution);
     }

@@ -97,7 +97,7 @@ public final class CurrentSession {
     /// @return as [#attempt(Consumer)]
     public CompletableFuture<Session> attempt(Consumer<Session> action, Undo.Step back) {
         CompletableFuture<Session> done = attempt(action);
-        undo.does(done, back);
+        undo.push(done, back);
         return done;
     }
 

@@ -31,7 +31,7 @@ final class Pulse extends AnimationTimer {
 
     /// How often requests between nodes are shown while nothing else happens. Heartbeats and
     /// fetches never stop.
-    private static final long CHATTER_NANOS = 100_000_000;
+    private static final long INTER_NODE_NANOS = 100_000_000;
 
     private static final long NANOS_PER_MS = 1_000_000;
 
@@ -46,9 +46,9 @@ final class Pulse extends AnimationTimer {
 
     /// Whether there were events since the last snapshot, and whether there were requests between
     /// nodes.
-    private boolean hasNews;
+    private boolean hasEvents;
 
-    private boolean hasChatter;
+    private boolean hasInterNodeEvents;
 
     /// Whether the last frame showed the past.
     private boolean wasPast;
@@ -81,7 +81,7 @@ final class Pulse extends AnimationTimer {
         travel.begin(origin);
         projector = new Projector();
         snapshot = projector.snapshot();
-        hasNews = true;
+        hasEvents = true;
         clock = null;
         subscription = hub.open(EVENTS_MAX);
         dropped = 0;
@@ -112,7 +112,7 @@ final class Pulse extends AnimationTimer {
         drain(from);
         Clock time = clock;
         long nowMs = time == null ? snapshot.atMs() : time.nowMs();
-        if (hasNews) {
+        if (hasEvents) {
             newsAtMs = nowMs;
         }
         boolean moving = nowMs - newsAtMs < SETTLE_MS;
@@ -120,15 +120,15 @@ final class Pulse extends AnimationTimer {
         if (travel.isPast()) {
             showPast(waited, nowNanos);
         } else if (wasPast
-                || hasNews
+                || hasEvents
                 || moving
                 || waited >= TICK_NANOS
-                || (hasChatter && waited >= CHATTER_NANOS)) {
-            if (wasPast || hasNews || hasChatter) {
+                || (hasInterNodeEvents && waited >= INTER_NODE_NANOS)) {
+            if (wasPast || hasEvents || hasInterNodeEvents) {
                 snapshot = projector.snapshot();
             }
-            hasNews = false;
-            hasChatter = false;
+            hasEvents = false;
+            hasInterNodeEvents = false;
             wasPast = false;
             shownAtNanos = nowNanos;
             show.accept(snapshot, Math.max(nowMs, snapshot.atMs()));
@@ -161,17 +161,17 @@ final class Pulse extends AnimationTimer {
         for (Event event : news) {
             projector.apply(event);
             travel.add(event);
-            if (isChatter(event)) {
-                hasChatter = true;
+            if (isInterNode(event)) {
+                hasInterNodeEvents = true;
             } else {
-                hasNews = true;
+                hasEvents = true;
             }
         }
         news.clear();
     }
 
     /// Whether a request is from one node to another.
-    private static boolean isChatter(Event event) {
+    private static boolean isInterNode(Event event) {
         return switch (event) {
             case Event.RequestReceived e -> e.fromNode() != Event.OUTSIDE;
             case Event.ResponseSent e -> e.toNode() != Event.OUTSIDE;

@@ -220,7 +220,7 @@ public final class Session implements AutoCloseable {
     /// Runs a user's action and returns when it has taken effect. Running until an event returns at
     /// once.
     public void perform(Action action) {
-        CompletableFuture<Void> effect = run.executor().carryOut(action, false);
+        CompletableFuture<Void> effect = run.executor().execute(action, false);
         if (action.isAwaited()) {
             effect.join();
         }

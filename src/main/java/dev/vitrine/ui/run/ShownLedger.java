@@ -14,15 +14,15 @@ import java.util.function.Predicate;
 /// Reads the ledger of the shown moment for a view.
 final class ShownLedger implements LedgerPort {
     /// How long a copy of the totals is reused. The view reads them in each frame.
-    private static final long BOOK_NANOS = 100_000_000;
+    private static final long REPORT_NANOS = 100_000_000;
 
     private final TimeTravel travel;
     private final Runnable audit;
 
-    /// Where [#book] comes from.
+    /// Where [#report] comes from.
     private @Nullable RunData source;
 
-    private Ledger.Book book = Ledger.Book.EMPTY;
+    private Ledger.Report report = Ledger.Report.EMPTY;
     private long askedAtNanos;
 
     ShownLedger(TimeTravel travel, Runnable audit) {
@@ -31,15 +31,15 @@ final class ShownLedger implements LedgerPort {
     }
 
     @Override
-    public Ledger.Book book() {
+    public Ledger.Report report() {
         RunData data = travel.data().orElse(null);
-        if (!Objects.equals(data, source) || System.nanoTime() - askedAtNanos >= BOOK_NANOS) {
+        if (!Objects.equals(data, source) || System.nanoTime() - askedAtNanos >= REPORT_NANOS) {
             source = data;
             askedAtNanos = System.nanoTime();
-            Ledger.Book next = data == null ? Ledger.Book.EMPTY : data.book();
-            book = next.equals(book) ? book : next;
+            Ledger.Report next = data == null ? Ledger.Report.EMPTY : data.report();
+            report = next.equals(report) ? report : next;
         }
-        return book;
+        return report;
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class Undo {
     /// Adds an action that can be undone. A failed one is removed.
     ///
     /// @param done completes with the session when the action has taken effect
-    void does(CompletableFuture<Session> done, Step back) {
+    void push(CompletableFuture<Session> done, Step back) {
         Entry entry = new Entry(back, done);
         entries.push(entry);
         if (entries.size() > STEPS_MAX) {

@@ -165,9 +165,9 @@ public final class LessonScreenshots extends ForwardingAudience implements AutoC
     }
 
     @Override
-    public void onLook(ViewDirective.Resolved aim) {
-        super.onLook(aim);
-        play.onLook(aim);
+    public void onLook(ViewDirective.Resolved directive) {
+        super.onLook(directive);
+        play.onLook(directive);
     }
 
     @Override

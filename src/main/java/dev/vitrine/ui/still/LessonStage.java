@@ -59,10 +59,11 @@ public final class LessonStage {
     }
 
     /// A step points at things.
-    public void follow(ViewDirective.Resolved aim) {
-        if (aim.selected() != null) {
+    public void follow(ViewDirective.Resolved directive) {
+        if (directive.selected() != null) {
             // A group that the lesson asks about is shown in full, also in the next steps.
-            selected = aim.selected() instanceof Subject.OfGroup ? aim.selected() : null;
+            selected =
+                    directive.selected() instanceof Subject.OfGroup ? directive.selected() : null;
         }
     }
 

@@ -53,8 +53,8 @@ final class StillWindow implements AutoCloseable {
     }
 
     /// Shows what a step points at.
-    void follow(ViewDirective.Resolved aim) {
-        window.layout().follow(aim);
+    void follow(ViewDirective.Resolved directive) {
+        window.layout().follow(directive);
         window.layout().view().showPicture(null, false);
     }
 

@@ -39,7 +39,7 @@ public enum Theme {
 
     /// Applies the theme to a scene and to the controls of the whole application. May be called
     /// again to change the theme. For the JavaFX thread.
-    public void dress(Scene scene) {
+    public void applyTo(Scene scene) {
         Typeface.load();
         Application.setUserAgentStylesheet(
                 this == DARK

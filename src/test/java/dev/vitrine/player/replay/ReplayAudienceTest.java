@@ -75,7 +75,7 @@ final class ReplayAudienceTest {
         public void awaitContinue() throws InterruptedException {
             turns.add("go on " + step);
             if (step.equals("1.1")) {
-                player.run().executor().carryOut(Action.of(new Fault.SlowDisk(1, 1)), false).join();
+                player.run().executor().execute(Action.of(new Fault.SlowDisk(1, 1)), false).join();
             }
             if (step.equals(leavesAfter)) {
                 throw new InterruptedException("the student left");
@@ -141,7 +141,7 @@ final class ReplayAudienceTest {
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player = Player.open(small, TimingPreset.CLASSROOM, hub, config -> config)) {
             play(player, new Student(player, "1.1"));
-            player.run().executor().carryOut(Action.of(new Fault.Kill(2, false)), false).join();
+            player.run().executor().execute(Action.of(new Fault.Kill(2, false)), false).join();
             while (feed.now().partition("orders", 0).isr().size() > 2) {
                 feed.awaitMore(100);
             }
@@ -194,7 +194,7 @@ final class ReplayAudienceTest {
                             if (step.equals("1.1")) {
                                 player.run()
                                         .executor()
-                                        .carryOut(turn.actions().getFirst(), false)
+                                        .execute(turn.actions().getFirst(), false)
                                         .join();
                                 return new CompletableFuture<>();
                             }
@@ -248,8 +248,8 @@ final class ReplayAudienceTest {
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player = Player.open(small, TimingPreset.CLASSROOM, hub, config -> config)) {
             play(player, new Student(player, "1.1"));
-            player.run().executor().carryOut(Action.of(new TimeCommand.GoOn()), false).join();
-            player.run().executor().carryOut(Action.of(new Fault.Kill(2, false)), false).join();
+            player.run().executor().execute(Action.of(new TimeCommand.GoOn()), false).join();
+            player.run().executor().execute(Action.of(new Fault.Kill(2, false)), false).join();
             while (feed.now().partition("orders", 0).isr().size() > 2) {
                 feed.awaitMore(100);
             }

@@ -36,7 +36,7 @@ final class SessionReplayStepsTest {
     private int partitionEpoch;
 
     /// Adds an action and the events until the next one.
-    private void does(Action action) {
+    private void execute(Action action) {
         nowMs += BETWEEN_MS;
         actionLog.add(new ActionLog.Done(nowMs, action, false));
     }
@@ -98,7 +98,7 @@ final class SessionReplayStepsTest {
     }
 
     private void startsShop(double recordsPerSecond) {
-        does(
+        execute(
                 new Action.StartProducer(
                         ProducerPlan.of("shop", "orders").withRecordsPerSecond(recordsPerSecond)));
         emit(
@@ -118,30 +118,30 @@ final class SessionReplayStepsTest {
 
     @Test
     void pausedProducerStaysPaused() {
-        does(create("orders", 1));
+        execute(create("orders", 1));
         appears("orders", 1);
         startsShop(50);
-        does(new Action.PauseClient("shop"));
+        execute(new Action.PauseClient("shop"));
 
         assertThat(again().getLast().actions()).isEmpty();
 
-        does(new Action.ResumeClient("shop"));
+        execute(new Action.ResumeClient("shop"));
         assertThat(again().getLast().actions()).containsExactly(new Action.ResumeClient("shop"));
     }
 
     @Test
     void topicWithTheNameOfADeletedOneIsCreatedAgain() {
-        does(create("orders", 2));
+        execute(create("orders", 2));
         appears("orders", 2);
         startsShop(0);
-        does(new Action.Send("shop", 9, LessonProducer.AS_PLANNED));
+        execute(new Action.Send("shop", 9, LessonProducer.AS_PLANNED));
         holds("orders", 9);
         hasSent(9);
-        does(new Action.DeleteTopic("orders"));
+        execute(new Action.DeleteTopic("orders"));
         emit(new Event.TopicDeleted(1, nowMs, "orders", ids.get("orders")));
-        does(create("orders", 1));
+        execute(create("orders", 1));
         appears("orders", 1);
-        does(new Action.Send("shop", 4, LessonProducer.AS_PLANNED));
+        execute(new Action.Send("shop", 4, LessonProducer.AS_PLANNED));
         holds("orders", 4);
         hasSent(13);
 
@@ -158,10 +158,10 @@ final class SessionReplayStepsTest {
 
     @Test
     void tombstoneIsSentOnce() {
-        does(create("orders", 1));
+        execute(create("orders", 1));
         appears("orders", 1);
         startsShop(0);
-        does(new Action.DeleteKey("shop", "ann"));
+        execute(new Action.DeleteKey("shop", "ann"));
         holds("orders", 1);
         hasSent(1);
 
@@ -173,14 +173,14 @@ final class SessionReplayStepsTest {
     void transactionEndsAfterItsRecords() {
         Action begin = new Action.Transact("shop", TransactionCall.BEGIN);
         Action commit = new Action.Transact("shop", TransactionCall.COMMIT);
-        does(create("orders", 1));
+        execute(create("orders", 1));
         appears("orders", 1);
         startsShop(0);
-        does(begin);
-        does(new Action.Send("shop", 2, LessonProducer.AS_PLANNED));
+        execute(begin);
+        execute(new Action.Send("shop", 2, LessonProducer.AS_PLANNED));
         holds("orders", 2);
         hasSent(2);
-        does(commit);
+        execute(commit);
         holds("orders", 3);
         emit(
                 new Event.LogTransactionChanged(
@@ -193,9 +193,9 @@ final class SessionReplayStepsTest {
     /// A consumer reports its progress later. In another run the hold may start before that.
     @Test
     void replayDoesNotWaitForConsumersWhileFramesAreHeld() {
-        does(create("orders", 1));
+        execute(create("orders", 1));
         appears("orders", 1);
-        does(new Action.StartConsumer(ConsumerPlan.of("till", "tills", "orders")));
+        execute(new Action.StartConsumer(ConsumerPlan.of("till", "tills", "orders")));
         emit(
                 new Event.ClientStarted(
                         Event.OUTSIDE,
@@ -205,10 +205,10 @@ final class SessionReplayStepsTest {
                         "orders",
                         "tills",
                         Map.of()));
-        does(Action.of(Fault.parse("hold FETCH any->2")));
+        execute(Action.of(Fault.parse("hold FETCH any->2")));
         emit(new Event.ConsumerProgressed(Event.OUTSIDE, nowMs, "till", 10, 0, Map.of()));
-        does(Action.of(Fault.parse("slow-disk 1 5")));
-        does(Action.of(Fault.parse("release")));
+        execute(Action.of(Fault.parse("slow-disk 1 5")));
+        execute(Action.of(Fault.parse("release")));
 
         assertThat(again())
                 .extracting(step ->
@@ -221,9 +221,9 @@ final class SessionReplayStepsTest {
     @Test
     void replayDoesNotWaitForRecordsOfOutsideClients() {
         emit(new Event.NodeStarted(2, nowMs, true, true, 9_092, 0, ""));
-        does(create("orders", 1));
+        execute(create("orders", 1));
         appears("orders", 1);
-        does(create("payments", 1));
+        execute(create("payments", 1));
         appears("payments", 1);
         emit(new Event.ClientConnected(2, nowMs, 7, Event.OUTSIDE, "kcat", "", "/127.0.0.1"));
         emit(
@@ -256,9 +256,9 @@ final class SessionReplayStepsTest {
     /// Kafka rejects partitions that already exist.
     @Test
     void addedPartitionsAreAddedAtTheSameStep() {
-        does(create("orders", 1));
+        execute(create("orders", 1));
         appears("orders", 1);
-        does(new Action.CreatePartitions("orders", 2, List.of()));
+        execute(new Action.CreatePartitions("orders", 2, List.of()));
         appears("orders", 1, List.of(3, 1, 2));
 
         assertThat(replicas(again().getFirst())).containsExactly(List.of(2, 3, 1));
@@ -271,8 +271,8 @@ final class SessionReplayStepsTest {
     @Test
     void unawaitedTopicIsCreatedWhenItAppears() {
         var asked = (Action.Administrative) create("orders", 1);
-        does(new Action.Unawaited(asked));
-        does(Action.of(new Fault.SlowDisk(1, 1)));
+        execute(new Action.Unawaited(asked));
+        execute(Action.of(new Fault.SlowDisk(1, 1)));
         appears("orders", 1);
 
         assertThat(again().getFirst().actions()).isEmpty();
@@ -285,7 +285,7 @@ final class SessionReplayStepsTest {
     @Test
     void topicOfAnOutsideClientIsCreated() {
         appears("early", 1);
-        does(Action.of(new Fault.SlowDisk(1, 1)));
+        execute(Action.of(new Fault.SlowDisk(1, 1)));
         appears("late", 2);
         startsShop(0);
         appears("orders", 1);

@@ -98,7 +98,7 @@ final class SessionReplayTest {
         }
 
         void perform(Action action) {
-            live.executor().carryOut(action, false).join();
+            live.executor().execute(action, false).join();
         }
 
         void perform(Fault fault) {

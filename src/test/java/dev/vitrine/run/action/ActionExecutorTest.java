@@ -56,25 +56,25 @@ final class ActionExecutorTest {
         run.close();
     }
 
-    private void does(String line) {
-        hand.carryOut(hand.read(line), false).join();
+    private void execute(String line) {
+        hand.execute(hand.read(line), false).join();
     }
 
     @Test
     void linesCanUseAllActionsOfLessons() {
-        does("{ \"createTopic\": { \"name\": \"orders\", \"partitions\": 2 } }");
-        does(
+        execute("{ \"createTopic\": { \"name\": \"orders\", \"partitions\": 2 } }");
+        execute(
                 "{ \"startProducer\": { \"name\": \"shop\", \"topic\": \"orders\","
                         + " \"keys\": [\"ann\"] } }");
-        does("{ \"send\": { \"producer\": \"shop\", \"records\": 3, \"partition\": 1 } }");
-        does("{ \"deleteKey\": { \"producer\": \"shop\", \"key\": \"ann\" } }");
-        does(
+        execute("{ \"send\": { \"producer\": \"shop\", \"records\": 3, \"partition\": 1 } }");
+        execute("{ \"deleteKey\": { \"producer\": \"shop\", \"key\": \"ann\" } }");
+        execute(
                 "{ \"startProducer\": { \"name\": \"bank\", \"topic\": \"orders\","
                         + " \"transactionalId\": \"bank\" } }");
-        does("{ \"beginTransaction\": \"bank\" }");
-        does("{ \"abortTransaction\": \"bank\" }");
-        does("hold FETCH 2->1");
-        does("{ \"fault\": \"slow-disk 2 5\" }");
+        execute("{ \"beginTransaction\": \"bank\" }");
+        execute("{ \"abortTransaction\": \"bank\" }");
+        execute("hold FETCH 2->1");
+        execute("{ \"fault\": \"slow-disk 2 5\" }");
 
         assertThat(run.workload().administrator().partitions()).containsEntry("orders", 2);
         assertThat(run.workload().clients()).containsExactly("bank", "shop");
@@ -106,11 +106,11 @@ final class ActionExecutorTest {
     void numberOfUnawaitedRequestsIsLimited() {
         run.cluster().clock().pause();
         for (int i = 0; i < ActionExecutor.UNAWAITED_MAX; i++) {
-            hand.carryOut(unawaited(i), false);
+            hand.execute(unawaited(i), false);
         }
 
         assertThatExceptionOfType(ClusterException.class)
-                .isThrownBy(() -> hand.carryOut(unawaited(-1), false))
+                .isThrownBy(() -> hand.execute(unawaited(-1), false))
                 .withMessage("the cluster has not answered 20 earlier requests yet");
     }
 
@@ -121,9 +121,9 @@ final class ActionExecutorTest {
     @Test
     void administrativeChangeReachesEveryBroker() {
         List.of("1->2", "1->3", "2->1", "2->3", "3->1", "3->2")
-                .forEach(link -> does("delay FETCH " + link + " 150"));
+                .forEach(link -> execute("delay FETCH " + link + " 150"));
         try (Subscription events = hub.open(1 << 16)) {
-            does("{ \"createTopic\": { \"name\": \"orders\" } }");
+            execute("{ \"createTopic\": { \"name\": \"orders\" } }");
 
             Set<Integer> heard = new TreeSet<>();
             events.drain(event -> {
@@ -137,9 +137,9 @@ final class ActionExecutorTest {
 
     @Test
     void brokersRestartForASettingThatTheyReadWhenTheyStart() {
-        does("kill 3");
+        execute("kill 3");
 
-        does(
+        execute(
                 "{ \"configure\": { \"allBrokers\": true, \"setting\": \"num.partitions\","
                         + " \"value\": 4 } }");
 
@@ -147,7 +147,7 @@ final class ActionExecutorTest {
                 .extracting(NodeStatus::state)
                 .containsExactly(
                         NodeStatus.State.RUNNING, NodeStatus.State.RUNNING, NodeStatus.State.DOWN);
-        does("restart 3");
+        execute("restart 3");
         run.cluster().awaitReady(Duration.ofSeconds(30));
         for (int broker = 1; broker <= 3; broker++) {
             assertThat(setting(broker, "num.partitions")).isEqualTo("4");
@@ -164,26 +164,26 @@ final class ActionExecutorTest {
 
     @Test
     void nobodyReachesABrokerThatAdvertisesAnUnusedPort() throws Exception {
-        does("{ \"createTopic\": { \"name\": \"orders\", \"replicas\": [[2]] } }");
+        execute("{ \"createTopic\": { \"name\": \"orders\", \"replicas\": [[2]] } }");
         advertise("PLAINTEXT://127.0.0.1:unused");
         try (Subscription events = hub.open(1 << 16)) {
-            does(
+            execute(
                     "{ \"startProducer\": { \"name\": \"shop\", \"topic\": \"orders\","
                             + " \"settings\": { \"bootstrap.servers\": \"broker 2\" } } }");
-            does("{ \"send\": { \"producer\": \"shop\" } }");
+            execute("{ \"send\": { \"producer\": \"shop\" } }");
 
             // It gets the metadata, cannot connect, and asks again.
             await(events, 3, event -> isRequest(event, ApiKeys.METADATA));
             assertThat(run.workload().ledger().produced("shop").pending()).isEqualTo(1);
 
-            does("{ \"configure\": { \"broker\": 2, \"setting\": \"advertised.listeners\" } }");
+            execute("{ \"configure\": { \"broker\": 2, \"setting\": \"advertised.listeners\" } }");
 
             await(events, 1, event -> isRequest(event, ApiKeys.PRODUCE));
         }
     }
 
     private void advertise(String address) {
-        does(
+        execute(
                 "{ \"configure\": { \"broker\": 2, \"setting\": \"advertised.listeners\","
                         + " \"value\": \""
                         + address
@@ -221,7 +221,7 @@ final class ActionExecutorTest {
                                 + " word unused for a port at which nobody listens");
         assertThatExceptionOfType(ClusterException.class)
                 .isThrownBy(() ->
-                        does(
+                        execute(
                                 "{ \"configure\": { \"broker\": 2, \"setting\": \"node.id\","
                                         + " \"value\": 7 } }"))
                 .withMessage("node.id cannot be set: each node has its own value");
@@ -230,11 +230,11 @@ final class ActionExecutorTest {
     @Test
     void failedActionIsNotLogged() {
         assertThatExceptionOfType(ClusterException.class)
-                .isThrownBy(() -> does("restart 2"))
+                .isThrownBy(() -> execute("restart 2"))
                 .withMessage("node 2 is not down");
-        assertThatExceptionOfType(FaultSyntaxException.class).isThrownBy(() -> does("dance"));
+        assertThatExceptionOfType(FaultSyntaxException.class).isThrownBy(() -> execute("dance"));
         assertThatExceptionOfType(LessonFileException.class)
-                .isThrownBy(() -> does("{ \"stopClient\": \"shop\" }"))
+                .isThrownBy(() -> execute("{ \"stopClient\": \"shop\" }"))
                 .withMessageContaining("there is no client \"shop\"");
 
         assertThat(hand.actionLog().until(Long.MAX_VALUE)).isEmpty();
@@ -246,7 +246,7 @@ final class ActionExecutorTest {
         TopicPlan orders = new TopicPlan("orders", 1, 1, List.of(), Map.of());
 
         assertThatExceptionOfType(ClusterException.class)
-                .isThrownBy(() -> hand.carryOut(new Action.CreateTopic(orders), false))
+                .isThrownBy(() -> hand.execute(new Action.CreateTopic(orders), false))
                 .withMessage("can't run \"create topic orders\" while time is paused");
         assertThatExceptionOfType(ClusterException.class)
                 .isThrownBy(() -> hand.read("{ \"stopClient\": \"shop\" }"))

@@ -55,10 +55,10 @@ public final class GalleryMain extends Application {
         Scene scene = new Scene(root, WIDTH, HEIGHT);
         other.setOnAction(event -> {
             theme = theme.other();
-            theme.dress(scene);
+            theme.applyTo(scene);
             stage.setTheme(theme);
         });
-        theme.dress(scene);
+        theme.applyTo(scene);
         window.setTitle("Vitrine's gallery");
         window.setScene(scene);
         window.show();

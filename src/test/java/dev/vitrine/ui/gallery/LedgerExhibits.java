@@ -2,11 +2,11 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.ui.view.ledger.LedgerPort;
 import dev.vitrine.ui.view.ledger.LedgerView;
-import dev.vitrine.workload.Ledger.Book;
 import dev.vitrine.workload.Ledger.Consumed;
-import dev.vitrine.workload.Ledger.ConsumerBook;
+import dev.vitrine.workload.Ledger.ConsumerReport;
 import dev.vitrine.workload.Ledger.Produced;
-import dev.vitrine.workload.Ledger.ProducerBook;
+import dev.vitrine.workload.Ledger.ProducerReport;
+import dev.vitrine.workload.Ledger.Report;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordFate.State;
 import dev.vitrine.workload.RecordFate.Trace;
@@ -29,10 +29,10 @@ final class LedgerExhibits {
     }
 
     /// Always returns the same book.
-    private record Canned(Book book) implements LedgerPort {
+    private record Canned(Report report) implements LedgerPort {
         @Override
         public List<RecordFate> fates(Predicate<RecordFate> condition) {
-            return book.producers().stream()
+            return report.producers().stream()
                     .flatMap(producer -> producer.newest().stream())
                     .filter(condition)
                     .toList();
@@ -42,9 +42,9 @@ final class LedgerExhibits {
         public void audit() {}
     }
 
-    private static Exhibit exhibit(String name, String words, ClusterScript script, Book book) {
+    private static Exhibit exhibit(String name, String words, ClusterScript script, Report report) {
         return Exhibit.of(
-                () -> new LedgerView(new Canned(book), highlight -> {}),
+                () -> new LedgerView(new Canned(report), highlight -> {}),
                 name,
                 words,
                 script,
@@ -63,7 +63,7 @@ final class LedgerExhibits {
     }
 
     private static Exhibit nothingYet() {
-        return exhibit("empty", "No client has sent anything", begun(), Book.EMPTY);
+        return exhibit("empty", "No client has sent anything", begun(), Report.EMPTY);
     }
 
     private static Exhibit everyFate() {
@@ -84,8 +84,8 @@ final class LedgerExhibits {
         inLog(newest, 2);
         Map<RecordStatus, Long> standings = new EnumMap<>(RecordStatus.class);
         newest.forEach(fate -> standings.merge(fate.standing(), 1L, Long::sum));
-        ProducerBook checkout =
-                new ProducerBook(
+        ProducerReport checkout =
+                new ProducerReport(
                         "checkout",
                         new Produced(1_280, 1_266, 9, 5, 5, 3),
                         0,
@@ -93,8 +93,8 @@ final class LedgerExhibits {
                         1_200,
                         new TreeMap<>(Map.of("NOT_ENOUGH_REPLICAS", 4L, "REQUEST_TIMED_OUT", 5L)),
                         newest);
-        ProducerBook clicks =
-                new ProducerBook(
+        ProducerReport clicks =
+                new ProducerReport(
                         "web-clicks",
                         new Produced(40, 40, 0, 0, 0, 0),
                         0,
@@ -106,10 +106,10 @@ final class LedgerExhibits {
                 "every-fate",
                 "A record of each fate, and what a consumer read",
                 begun(),
-                new Book(
+                new Report(
                         List.of(checkout, clicks),
                         List.of(
-                                new ConsumerBook(
+                                new ConsumerReport(
                                         "billing-1", new Consumed(1_262, 47, 12, 5, 0, 0)))));
     }
 
@@ -119,8 +119,8 @@ final class LedgerExhibits {
         script.nodes(3);
         script.producer("thermometer", "readings", Map.of("acks", "0"));
         script.consumer("chart", "readings", "charts");
-        ProducerBook thermometer =
-                new ProducerBook(
+        ProducerReport thermometer =
+                new ProducerReport(
                         "thermometer",
                         new Produced(20, 20, 0, 0, 4, 0),
                         20,
@@ -137,9 +137,9 @@ final class LedgerExhibits {
                 "nobody-asked",
                 "Records of acks=0, and a consumer that read some out of order",
                 script,
-                new Book(
+                new Report(
                         List.of(thermometer),
-                        List.of(new ConsumerBook("chart", new Consumed(12, 0, 0, 0, 5, 1)))));
+                        List.of(new ConsumerReport("chart", new Consumed(12, 0, 0, 0, 5, 1)))));
     }
 
     private static void add(

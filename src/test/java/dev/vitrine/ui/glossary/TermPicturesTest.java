@@ -128,9 +128,9 @@ final class TermPicturesTest {
                         PictureRecorder.in(RUNS),
                         lesson -> {});
         Scene scene = new Scene(panel, WIDTH, HEIGHT);
-        theme.dress(scene);
+        theme.applyTo(scene);
         scene.getStylesheets().addAll(PanelStyles.sheet(), LessonStyles.sheet());
-        panel.dress(theme, 1);
+        panel.applyTheme(theme, 1);
         panel.show(term);
         panel.applyCss();
         panel.layout();

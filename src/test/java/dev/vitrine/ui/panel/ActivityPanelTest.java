@@ -43,7 +43,7 @@ final class ActivityPanelTest {
                     model.show(projector.snapshot(), 1_000);
                     ActivityPanel panel = new ActivityPanel(model);
                     Scene scene = new Scene(panel, 600, 200);
-                    Theme.DARK.dress(scene);
+                    Theme.DARK.applyTo(scene);
                     scene.getStylesheets().add(PanelStyles.sheet());
                     panel.applyCss();
                     panel.layout();

@@ -123,7 +123,7 @@ final class LessonListTest {
 
     private LessonList list() {
         LessonList list = list(new SimpleObjectProperty<>(catalogue()), asked);
-        Theme.DARK.dress(new Scene(list, 300, 600));
+        Theme.DARK.applyTo(new Scene(list, 300, 600));
         return list;
     }
 
@@ -159,7 +159,7 @@ final class LessonListTest {
                                                 entry))));
         Fx.on(() -> {
             LessonList list = list(new SimpleObjectProperty<>(one), asked);
-            Theme.DARK.dress(new Scene(list, 250, 600));
+            Theme.DARK.applyTo(new Scene(list, 250, 600));
             assertThat(node(list, "#lesson-watermark").lookupAll(".text"))
                     .extracting(text -> ((Text) text).getText().replace("\n", ""))
                     .contains(title);
@@ -254,7 +254,7 @@ final class LessonListTest {
                                                                 + " \"stepps\"")))));
         Fx.on(() -> {
             LessonList list = list(new SimpleObjectProperty<>(broken), asked);
-            Theme.DARK.dress(new Scene(list, 300, 600));
+            Theme.DARK.applyTo(new Scene(list, 300, 600));
             ((Button) node(list, "#lesson-mine")).fire();
             assertThat(((Label) node(list, "#lesson-trouble")).getText())
                     .startsWith("mine.json:4:7");

@@ -250,7 +250,7 @@ final class LessonPanelTest {
                         LessonListTest.list(
                                 new SimpleObjectProperty<>(LessonListTest.catalogue()), asked));
         Scene scene = new Scene(panel, 300, 700);
-        Theme.DARK.dress(scene);
+        Theme.DARK.applyTo(scene);
         panel.applyCss();
         panel.layout();
         return panel;

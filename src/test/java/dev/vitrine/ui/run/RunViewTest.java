@@ -116,7 +116,7 @@ final class RunViewTest {
 
     private void createTopic(String name) {
         TopicPlan topic = new TopicPlan(name, 1, 1, List.of(List.of(1)), Map.of());
-        run.executor().carryOut(new Action.CreateTopic(topic), false).join();
+        run.executor().execute(new Action.CreateTopic(topic), false).join();
     }
 
     private static boolean draws(RunView view, String element) {

@@ -13,9 +13,9 @@ final class UndoTest {
     private final Undo undo = new Undo();
     private final List<String> takenBack = new ArrayList<>();
 
-    private CompletableFuture<Session> does(String text) {
+    private CompletableFuture<Session> push(String text) {
         CompletableFuture<Session> done = new CompletableFuture<>();
-        undo.does(done, new Undo.Step(text, _ -> {}));
+        undo.push(done, new Undo.Step(text, _ -> {}));
         return done;
     }
 
@@ -25,8 +25,8 @@ final class UndoTest {
 
     @Test
     void whatIsUnderWayIsTakenBackWhenItIsDone() {
-        CompletableFuture<Session> first = does("first");
-        CompletableFuture<Session> second = does("second");
+        CompletableFuture<Session> first = push("first");
+        CompletableFuture<Session> second = push("second");
         first.complete(null);
         assertThat(takesBack()).isTrue();
         assertThat(takenBack).isEmpty();
@@ -39,8 +39,8 @@ final class UndoTest {
 
     @Test
     void whatFailedIsNotTakenBack() {
-        does("first").complete(null);
-        does("second").completeExceptionally(new IllegalStateException("It did not work."));
+        push("first").complete(null);
+        push("second").completeExceptionally(new IllegalStateException("It did not work."));
         assertThat(takesBack()).isTrue();
         assertThat(takenBack).containsExactly("first");
     }

@@ -17,9 +17,9 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.RecordFateText;
 import dev.vitrine.workload.Ledger.Consumed;
-import dev.vitrine.workload.Ledger.ConsumerBook;
+import dev.vitrine.workload.Ledger.ConsumerReport;
 import dev.vitrine.workload.Ledger.Produced;
-import dev.vitrine.workload.Ledger.ProducerBook;
+import dev.vitrine.workload.Ledger.ProducerReport;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordStatus;
 
@@ -55,39 +55,39 @@ final class LedgerDrawing {
         this.marked = marked;
     }
 
-    static String equation(ProducerBook book) {
-        Produced totals = book.totals();
+    static String equation(ProducerReport report) {
+        Produced totals = report.totals();
         return say(
                 "sent %s = acknowledged %s%s + failed %s + pending %s",
                 NumberFormats.grouped(totals.sent()),
-                NumberFormats.grouped(totals.acknowledged() - book.unconfirmed()),
-                book.unconfirmed() == 0
+                NumberFormats.grouped(totals.acknowledged() - report.unconfirmed()),
+                report.unconfirmed() == 0
                         ? ""
-                        : say(" + unconfirmed %s", NumberFormats.grouped(book.unconfirmed())),
+                        : say(" + unconfirmed %s", NumberFormats.grouped(report.unconfirmed())),
                 NumberFormats.grouped(totals.failed()),
                 NumberFormats.grouped(totals.pending()));
     }
 
     /// @return where it ends
-    double producer(ProducerBook book, double top) {
+    double producer(ProducerReport report, double top) {
         double right = input.width() - MARGIN;
         double y = top;
-        double x = client(book.producer(), y + LINE / 2);
-        String sum = drawing.fit(equation(book), right - x - 16, TextStyle.MONO);
+        double x = client(report.producer(), y + LINE / 2);
+        String sum = drawing.fit(equation(report), right - x - 16, TextStyle.MONO);
         double end = drawing.label(x + 16, y + LINE / 2, sum, TextStyle.MONO, Ink.TEXT, GROUND);
         drawing.add(
                 new DrawnElement(
-                        "totals-" + book.producer(),
+                        "totals-" + report.producer(),
                         DrawnElement.Role.NOTE,
-                        equation(book),
+                        equation(report),
                         "TOTALS",
-                        book.producer() + ": " + equation(book),
+                        report.producer() + ": " + equation(report),
                         new Box(x + 16, y, end - x - 16, LINE)));
         y += LINE;
-        bar(segments(book), new Box(MARGIN, y, right - MARGIN, BAR));
+        bar(segments(report), new Box(MARGIN, y, right - MARGIN, BAR));
         y += BAR + 5;
-        y = fates(book, y, right);
-        return cells(book, y, right);
+        y = fates(report, y, right);
+        return cells(report, y, right);
     }
 
     /// The name, which selects the client, and the setting that decides what can be lost.
@@ -120,9 +120,9 @@ final class LedgerDrawing {
     /// A part of a bar.
     private record Segment(RecordFateStyle look, long count) {}
 
-    private static List<Segment> segments(ProducerBook book) {
+    private static List<Segment> segments(ProducerReport report) {
         List<Segment> segments = new ArrayList<>();
-        book.standings()
+        report.standings()
                 .forEach((status, count) ->
                         segments.add(new Segment(RecordFateStyle.of(status, GROUND), count)));
         return segments;
@@ -150,20 +150,21 @@ final class LedgerDrawing {
         }
     }
 
-    private double fates(ProducerBook book, double top, double right) {
+    private double fates(ProducerReport report, double top, double right) {
         Flow flow = new Flow(top, right);
-        book.standings()
+        report.standings()
                 .forEach((status, count) -> {
                     RecordFateStyle look = RecordFateStyle.of(status, GROUND);
                     String words = NumberFormats.grouped(count) + " " + look.text();
-                    String tip = words + ": " + look.meaning() + errors(status, book);
-                    CountedRecords records = new CountedRecords.WithStatus(book.producer(), status);
+                    String tip = words + ": " + look.meaning() + errors(status, report);
+                    CountedRecords records =
+                            new CountedRecords.WithStatus(report.producer(), status);
                     boolean lost = records.areLost();
                     button(flow, new Chip(look, words, status.name(), tip, lost, lost), records);
                 });
-        if (book.totals().duplicates() > 0) {
+        if (report.totals().duplicates() > 0) {
             String words =
-                    say("%s duplicates ×2", NumberFormats.grouped(book.totals().duplicates()));
+                    say("%s duplicates ×2", NumberFormats.grouped(report.totals().duplicates()));
             Chip chip =
                     new Chip(
                             new RecordFateStyle(Shape.Look.HATCHED, Tint.of(Ink.HUE_5), "", ""),
@@ -172,13 +173,13 @@ final class LedgerDrawing {
                             say("%s: extra copies of the same record in the log", words),
                             true,
                             false);
-            button(flow, chip, new CountedRecords.Duplicated(book.producer()));
+            button(flow, chip, new CountedRecords.Duplicated(report.producer()));
         }
-        if (book.forgotten() > 0) {
+        if (report.forgotten() > 0) {
             String words =
                     say(
                             "%s older records are no longer listed, only counted",
-                            NumberFormats.grouped(book.forgotten()));
+                            NumberFormats.grouped(report.forgotten()));
             double x = flow.place(drawing.width(words, TextStyle.BODY));
             drawing.label(
                     x,
@@ -214,11 +215,11 @@ final class LedgerDrawing {
         }
     }
 
-    private static String errors(RecordStatus status, ProducerBook book) {
+    private static String errors(RecordStatus status, ProducerReport report) {
         if (status != RecordStatus.FAILED && status != RecordStatus.FAILED_YET_STORED) {
             return "";
         }
-        return book.errors().entrySet().stream()
+        return report.errors().entrySet().stream()
                 .map(each -> "\n" + each.getKey() + " ×" + each.getValue())
                 .collect(Collectors.joining());
     }
@@ -271,8 +272,8 @@ final class LedgerDrawing {
     }
 
     /// Draws a cell for each of the newest records.
-    private double cells(ProducerBook book, double top, double right) {
-        if (book.newest().isEmpty()) {
+    private double cells(ProducerReport report, double top, double right) {
+        if (report.newest().isEmpty()) {
             return top;
         }
         String caption = say("newest");
@@ -280,7 +281,7 @@ final class LedgerDrawing {
                 drawing.label(MARGIN, top + LINE / 2, caption, TextStyle.SMALL, Ink.MUTED, GROUND)
                         + 8;
         int fitting = Math.min(CELLS_MAX, Math.max(0, (int) ((right - x) / CELL_PITCH)));
-        List<RecordFate> newest = book.newest();
+        List<RecordFate> newest = report.newest();
         for (RecordFate fate :
                 newest.subList(Math.max(0, newest.size() - fitting), newest.size())) {
             RecordFateStyle look = RecordFateStyle.of(fate.standing(), GROUND);
@@ -314,10 +315,10 @@ final class LedgerDrawing {
     }
 
     /// @return where it ends
-    double consumer(ConsumerBook book, double top) {
+    double consumer(ConsumerReport report, double top) {
         double right = input.width() - MARGIN;
-        double x = client(book.consumer(), top + LINE / 2) + 16;
-        Consumed totals = book.totals();
+        double x = client(report.consumer(), top + LINE / 2) + 16;
+        Consumed totals = report.totals();
         long first = totals.records() - totals.duplicates() - totals.foreign();
         String words =
                 say(
@@ -330,11 +331,11 @@ final class LedgerDrawing {
         double end = drawing.label(x, top + LINE / 2, fitting, TextStyle.MONO, Ink.TEXT, GROUND);
         drawing.add(
                 new DrawnElement(
-                        "totals-" + book.consumer(),
+                        "totals-" + report.consumer(),
                         DrawnElement.Role.NOTE,
                         words,
                         "TOTALS",
-                        book.consumer() + ": " + words,
+                        report.consumer() + ": " + words,
                         new Box(x, top, end - x, LINE)));
         List<Read> reads =
                 List.of(
@@ -382,9 +383,9 @@ final class LedgerDrawing {
                 there.stream().map(read -> new Segment(read.look, read.count)).toList(),
                 new Box(MARGIN, y, right - MARGIN, BAR));
         Flow flow = new Flow(y + BAR + 5, right);
-        there.forEach(read -> read(flow, book.consumer(), read));
+        there.forEach(read -> read(flow, report.consumer(), read));
         if (totals.late() > 0) {
-            outOfOrder(totals).forEach(read -> read(flow, book.consumer(), read));
+            outOfOrder(totals).forEach(read -> read(flow, report.consumer(), read));
         }
         return flow.y + LINE;
     }

@@ -18,9 +18,9 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.View;
-import dev.vitrine.workload.Ledger.Book;
-import dev.vitrine.workload.Ledger.ConsumerBook;
-import dev.vitrine.workload.Ledger.ProducerBook;
+import dev.vitrine.workload.Ledger.ConsumerReport;
+import dev.vitrine.workload.Ledger.ProducerReport;
+import dev.vitrine.workload.Ledger.Report;
 import dev.vitrine.workload.RecordFate;
 
 import javafx.scene.Node;
@@ -93,7 +93,7 @@ public final class LedgerView implements View {
 
     @Override
     public String describe(Snapshot snapshot) {
-        return port.book().producers().stream()
+        return port.report().producers().stream()
                 .map(each -> each.producer() + ": " + LedgerDrawing.equation(each))
                 .collect(Collectors.joining("; ", say("The ledger. "), ""));
     }
@@ -147,7 +147,7 @@ public final class LedgerView implements View {
 
     /// Everything that a drawing depends on. It is reused while this does not change.
     private record Seen(
-            Book book,
+            Report report,
             List<ClientView> clients,
             double width,
             double height,
@@ -157,7 +157,7 @@ public final class LedgerView implements View {
             Locale language) {
         @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
         boolean isSame(Seen other) {
-            return book == other.book
+            return report == other.report
                     && clients == other.clients
                     && width == other.width
                     && height == other.height
@@ -170,11 +170,11 @@ public final class LedgerView implements View {
 
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
-        Book book = port.book();
+        Report report = port.report();
         highlight = input.highlight();
         Seen now =
                 new Seen(
-                        book,
+                        report,
                         input.snapshot().clients(),
                         input.width(),
                         input.height(),
@@ -185,14 +185,14 @@ public final class LedgerView implements View {
         Seen before = seen;
         if (before == null || !before.isSame(now)) {
             seen = now;
-            drawing = draw(input, measure, book);
+            drawing = draw(input, measure, report);
         }
         return drawing;
     }
 
-    private Drawing draw(DrawingInput input, TextMeasure measure, Book book) {
+    private Drawing draw(DrawingInput input, TextMeasure measure, Report report) {
         DrawingBuilder builder = new DrawingBuilder(measure);
-        if (book.producers().isEmpty() && book.consumers().isEmpty()) {
+        if (report.producers().isEmpty() && report.consumers().isEmpty()) {
             builder.emptyMessage(
                     input.width(),
                     input.height(),
@@ -202,10 +202,10 @@ public final class LedgerView implements View {
         LedgerDrawing blocks =
                 new LedgerDrawing(builder, input, highlight.isEmpty() ? null : marked);
         double y = MARGIN / 2;
-        for (ProducerBook producer : book.producers()) {
+        for (ProducerReport producer : report.producers()) {
             y = blocks.producer(producer, y) + BLOCK_GAP;
         }
-        for (ConsumerBook consumer : book.consumers()) {
+        for (ConsumerReport consumer : report.consumers()) {
             y = blocks.consumer(consumer, y) + BLOCK_GAP;
         }
         return builder.drawing(input.width(), Math.max(input.height(), y + MARGIN / 2 - BLOCK_GAP));

@@ -10,9 +10,9 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.workload.Ledger.Book;
 import dev.vitrine.workload.Ledger.Produced;
-import dev.vitrine.workload.Ledger.ProducerBook;
+import dev.vitrine.workload.Ledger.ProducerReport;
+import dev.vitrine.workload.Ledger.Report;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordFate.State;
 import dev.vitrine.workload.RecordFate.Trace;
@@ -86,13 +86,13 @@ class LedgerViewTest {
 
     /// The ledger of a producer and of another one, `eu`.
     private LedgerView view(String producer) {
-        Book book = new Book(List.of(producer("eu", 0), producer(producer, 10)), List.of());
-        return Fx.on(() -> new LedgerView(new FixedLedger(book), marked -> highlight = marked));
+        Report report = new Report(List.of(producer("eu", 0), producer(producer, 10)), List.of());
+        return Fx.on(() -> new LedgerView(new FixedLedger(report), marked -> highlight = marked));
     }
 
     /// A producer with three records: one is stored once, one twice, and one is lost.
-    private static ProducerBook producer(String name, long firstOffset) {
-        return new ProducerBook(
+    private static ProducerReport producer(String name, long firstOffset) {
+        return new ProducerReport(
                 name,
                 new Produced(3, 3, 0, 0, 1, 1),
                 0,
@@ -111,10 +111,10 @@ class LedgerViewTest {
                 id, "orders", null, 0, offset, state, "", copies, 0, copies > 0, Trace.NONE);
     }
 
-    private record FixedLedger(Book book) implements LedgerPort {
+    private record FixedLedger(Report report) implements LedgerPort {
         @Override
         public List<RecordFate> fates(Predicate<RecordFate> condition) {
-            return book.producers().stream()
+            return report.producers().stream()
                     .flatMap(producer -> producer.newest().stream())
                     .filter(condition)
                     .toList();
