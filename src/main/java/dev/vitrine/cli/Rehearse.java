@@ -188,8 +188,8 @@ final class Rehearse implements Callable<Integer> {
         try {
             return runs.get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof ClusterException refused) {
-                throw refused;
+            if (e.getCause() instanceof ClusterException rejected) {
+                throw rejected;
             }
             throw new IllegalStateException("a lesson could not be played", e.getCause());
         }

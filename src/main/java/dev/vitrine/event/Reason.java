@@ -83,7 +83,7 @@ public sealed interface Reason {
     /// @param cause what called for an election
     record EligibleLeaderElected(Reason cause) implements Reason {}
 
-    /// The controller refused to create a topic.
+    /// The controller rejected the creation of a topic.
     ///
     /// @param error Kafka's name of the error
     /// @param message the controller's own

@@ -141,7 +141,7 @@ final class Connection {
     }
 
     /// Adds received bytes. The first frame says which client sends them.
-    void accept(ByteBuffer bytes) throws FrameReader.Refused {
+    void accept(ByteBuffer bytes) throws FrameReader.Rejected {
         in.accept(bytes);
         ByteBuffer first = in.peek();
         if (!hasBroughtFrame && first != null) {

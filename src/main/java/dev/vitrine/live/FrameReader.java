@@ -40,12 +40,12 @@ final class FrameReader {
     }
 
     /// A frame has a length that is not allowed.
-    static final class Refused extends Exception {
+    static final class Rejected extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final transient Reason why;
 
-        Refused(Reason why) {
+        Rejected(Reason why) {
             super(ReasonText.of(why));
             this.why = why;
         }
@@ -57,8 +57,8 @@ final class FrameReader {
 
     /// Reads everything in `chunk`. The frames have copies of its bytes.
     ///
-    /// @throws Refused when the length of a frame is negative or too large
-    void accept(ByteBuffer chunk) throws Refused {
+    /// @throws Rejected when the length of a frame is negative or too large
+    void accept(ByteBuffer chunk) throws Rejected {
         while (chunk.hasRemaining()) {
             ByteBuffer frame = partial;
             if (frame == null) {
@@ -86,7 +86,7 @@ final class FrameReader {
         }
     }
 
-    private boolean readPrefix(ByteBuffer chunk) throws Refused {
+    private boolean readPrefix(ByteBuffer chunk) throws Rejected {
         while (prefixBytes < PREFIX_BYTES) {
             if (!chunk.hasRemaining()) {
                 return false;
@@ -97,7 +97,7 @@ final class FrameReader {
         prefixBytes = 0;
         partialLength = prefix;
         if (partialLength < 0 || partialLength > frameBytesMax) {
-            throw new Refused(new Reason.FrameLengthInvalid(partialLength, frameBytesMax));
+            throw new Rejected(new Reason.FrameLengthInvalid(partialLength, frameBytesMax));
         }
         return true;
     }

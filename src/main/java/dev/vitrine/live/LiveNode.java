@@ -304,13 +304,13 @@ final class LiveNode {
 
     /// Waits for the answer of a node.
     ///
-    /// @throws ClusterException with one sentence when the node refuses, or does not answer in time
+    /// @throws ClusterException with one sentence when the node rejects it or does not answer
     static <T> T answer(CompletableFuture<T> asked) {
         try {
             return TimeLimit.get(asked, ANSWER_MS_MAX);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof ClusterException refused
-                    ? refused
+            throw e.getCause() instanceof ClusterException rejected
+                    ? rejected
                     : new ClusterException("a node failed: " + e.getCause(), e);
         } catch (TimeoutException e) {
             throw new ClusterException("a node did not answer within " + ANSWER_MS_MAX + " ms", e);

@@ -364,7 +364,7 @@ final class NioTransport implements Transport {
                 connection.lastReadMs = clock.nowMs();
                 connection.accept(chunk.flip());
             }
-        } catch (FrameReader.Refused e) {
+        } catch (FrameReader.Rejected e) {
             reject(connection, e.why());
             return;
         } catch (IOException e) {

@@ -208,7 +208,7 @@ public final class PartitionLog implements AutoCloseable {
                         return new AppendResult(
                                 base, last, time, logStartOffset(), 0, true, List.of());
                     }
-                    case ProducerStates.Verdict.Refused(var error, var message) ->
+                    case ProducerStates.Verdict.Rejected(var error, var message) ->
                             throw new InvalidRecordsException(error, message);
                 }
             }
@@ -557,7 +557,7 @@ public final class PartitionLog implements AutoCloseable {
         return Stream.concat(ended, producers.open()).toList();
     }
 
-    /// Whether the log knows the last batch of a producer. Then a batch out of order is refused.
+    /// Whether the log knows the last batch of a producer. Then a batch out of order is rejected.
     public boolean knows(long producerId) {
         return producers.get(producerId) != null;
     }

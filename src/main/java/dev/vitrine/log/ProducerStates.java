@@ -38,7 +38,7 @@ final class ProducerStates {
         /// It is a duplicate of a batch at these offsets, with this largest timestamp.
         record Duplicate(long baseOffset, long lastOffset, long maxTimestamp) implements Verdict {}
 
-        record Refused(Errors error, String message) implements Verdict {}
+        record Rejected(Errors error, String message) implements Verdict {}
     }
 
     static final Verdict FRESH = new Verdict.Fresh();
@@ -71,7 +71,7 @@ final class ProducerStates {
             }
         }
         if (epoch < producer.epoch()) {
-            return new Verdict.Refused(
+            return new Verdict.Rejected(
                     Errors.INVALID_PRODUCER_EPOCH,
                     "Epoch of producer "
                             + id
@@ -87,7 +87,7 @@ final class ProducerStates {
         boolean follows =
                 baseSequence == last + 1 || (baseSequence == 0 && last == Integer.MAX_VALUE);
         if (sequenced && !follows) {
-            return new Verdict.Refused(
+            return new Verdict.Rejected(
                     Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     "Out of order sequence number for producer "
                             + id
@@ -98,7 +98,7 @@ final class ProducerStates {
                             + " (current end sequence number)");
         }
         return producer.isInTransaction() && !BatchHeader.isTransactional(bytes, at)
-                ? new Verdict.Refused(
+                ? new Verdict.Rejected(
                         Errors.INVALID_TXN_STATE,
                         "Producer " + id + " has an open transaction; this batch is not part of it")
                 : FRESH;
@@ -108,7 +108,7 @@ final class ProducerStates {
     private static Verdict checkMarker(
             long id, ProducerState producer, @Nullable EndMarker marker) {
         return marker != null && marker.coordinatorEpoch() < producer.coordinatorEpoch()
-                ? new Verdict.Refused(
+                ? new Verdict.Rejected(
                         Errors.TRANSACTION_COORDINATOR_FENCED,
                         "The coordinator of producer "
                                 + id

@@ -13,7 +13,7 @@ sealed interface SessionStart {
     /// It needs a new producer id.
     record NeedsProducerId() implements SessionStart {}
 
-    record Refused(Errors error) implements SessionStart {}
+    record Rejected(Errors error) implements SessionStart {}
 
     /// For a new transactional id.
     ///
@@ -36,13 +36,13 @@ sealed interface SessionStart {
     static SessionStart of(
             InitProducerId request, Transaction now, int version, long newProducerId, long dateMs) {
         if (now.isNextProducer(request.producerId())) {
-            return new Refused(Errors.CONCURRENT_TRANSACTIONS);
+            return new Rejected(Errors.CONCURRENT_TRANSACTIONS);
         }
         if (request.continues() && !isProducerOf(now, request)) {
-            return new Refused(Errors.PRODUCER_FENCED);
+            return new Rejected(Errors.PRODUCER_FENCED);
         }
         return switch (now.state()) {
-            case PREPARE_COMMIT, PREPARE_ABORT -> new Refused(Errors.CONCURRENT_TRANSACTIONS);
+            case PREPARE_COMMIT, PREPARE_ABORT -> new Rejected(Errors.CONCURRENT_TRANSACTIONS);
             case ONGOING ->
                     CoordinatorAbort.of(now, version, newProducerId, dateMs)
                             .<SessionStart>map(AbortFirst::new)
@@ -65,7 +65,7 @@ sealed interface SessionStart {
         if (request.continues() && !isCurrent) {
             return request.epoch() == now.lastEpoch()
                     ? new Begin(now.withSameEpoch(request.timeoutMs(), dateMs))
-                    : new Refused(Errors.PRODUCER_FENCED);
+                    : new Rejected(Errors.PRODUCER_FENCED);
         }
         short lastEpoch = request.continues() ? now.epoch() : Transaction.NO_EPOCH;
         if (!now.isUsedUp()) {

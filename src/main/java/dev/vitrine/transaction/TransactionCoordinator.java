@@ -283,7 +283,7 @@ public final class TransactionCoordinator implements Coordinator {
                                         reject.accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
                                     }
                                 });
-                        case SessionStart.Refused(Errors error) -> reject.accept(error);
+                        case SessionStart.Rejected(Errors error) -> reject.accept(error);
                     }
                 },
                 reject);
@@ -399,7 +399,7 @@ public final class TransactionCoordinator implements Coordinator {
                                         reject.accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
                                     }
                                 });
-                        case TransactionEnd.Refused(Errors error) -> reject.accept(error);
+                        case TransactionEnd.Rejected(Errors error) -> reject.accept(error);
                     }
                 },
                 reject);

@@ -15,13 +15,13 @@ sealed interface TransactionEnd {
     /// The epochs are used up, and the producer continues with another id.
     record NeedsProducerId() implements TransactionEnd {}
 
-    record Refused(Errors error) implements TransactionEnd {}
+    record Rejected(Errors error) implements TransactionEnd {}
 
     /// @param newProducerId -1 when there is none yet
     static TransactionEnd of(
             EndTransaction request, Transaction now, long newProducerId, long dateMs) {
         if (now.isNextProducer(request.claim().producerId())) {
-            return new Refused(Errors.CONCURRENT_TRANSACTIONS);
+            return new Rejected(Errors.CONCURRENT_TRANSACTIONS);
         }
         return request.raisesEpoch()
                 ? ofNewer(request, now, newProducerId, dateMs)
@@ -30,14 +30,14 @@ sealed interface TransactionEnd {
 
     private static TransactionEnd ofOlder(EndTransaction request, Transaction now, long dateMs) {
         if (now.producerId() != request.claim().producerId()) {
-            return new Refused(Errors.INVALID_PRODUCER_ID_MAPPING);
+            return new Rejected(Errors.INVALID_PRODUCER_ID_MAPPING);
         }
         if (now.epoch() != request.claim().epoch()) {
-            return new Refused(Errors.PRODUCER_FENCED);
+            return new Rejected(Errors.PRODUCER_FENCED);
         }
         return switch (now.state()) {
             case ONGOING -> new Decide(now.decided(request.commit(), dateMs));
-            case EMPTY -> new Refused(Errors.INVALID_TXN_STATE);
+            case EMPTY -> new Rejected(Errors.INVALID_TXN_STATE);
             case PREPARE_COMMIT, PREPARE_ABORT, COMPLETE_COMMIT, COMPLETE_ABORT ->
                     again(request, now);
         };
@@ -49,17 +49,17 @@ sealed interface TransactionEnd {
             EndTransaction request, Transaction now, long newProducerId, long dateMs) {
         boolean isAgain = isAgain(request.claim(), now);
         if (now.producerId() != request.claim().producerId() && !isAgain) {
-            return new Refused(Errors.INVALID_PRODUCER_ID_MAPPING);
+            return new Rejected(Errors.INVALID_PRODUCER_ID_MAPPING);
         }
         boolean isNext = now.epoch() == request.claim().epoch() && !now.state().isPrepared();
         if (!isNext && !isAgain) {
-            return new Refused(Errors.PRODUCER_FENCED);
+            return new Rejected(Errors.PRODUCER_FENCED);
         }
         if (isAgain) {
             return again(request, now);
         }
         if (now.state() != TransactionState.ONGOING && request.commit()) {
-            return new Refused(Errors.INVALID_TXN_STATE);
+            return new Rejected(Errors.INVALID_TXN_STATE);
         }
         if (now.needsProducerId(newProducerId)) {
             return new NeedsProducerId();
@@ -85,10 +85,10 @@ sealed interface TransactionEnd {
                 now.state() == TransactionState.PREPARE_COMMIT
                         || now.state() == TransactionState.COMPLETE_COMMIT;
         if (request.commit() != committed) {
-            return new Refused(Errors.INVALID_TXN_STATE);
+            return new Rejected(Errors.INVALID_TXN_STATE);
         }
         return now.state().isPrepared()
-                ? new Refused(Errors.CONCURRENT_TRANSACTIONS)
+                ? new Rejected(Errors.CONCURRENT_TRANSACTIONS)
                 : new Again(now);
     }
 }

@@ -361,8 +361,8 @@ final class ClockedClients {
         try {
             return call.make();
         } catch (InvocationTargetException e) {
-            throw e.getCause() instanceof RuntimeException refused
-                    ? refused
+            throw e.getCause() instanceof RuntimeException rejected
+                    ? rejected
                     : new IllegalStateException(e.getCause());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create Kafka's clients", e);

@@ -278,7 +278,7 @@ final class CoordinatorPartitionsTest {
     /// The other replica is not there.
     private static final class Alone implements IsrPort {
         @Override
-        public void propose(Assignment current, List<Integer> isr, Runnable refused) {}
+        public void propose(Assignment current, List<Integer> isr, Runnable rejected) {}
 
         @Override
         public boolean isEligible(int nodeId, long brokerEpoch) {

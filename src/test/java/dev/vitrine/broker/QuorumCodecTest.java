@@ -115,7 +115,7 @@ final class QuorumCodecTest {
     }
 
     @Test
-    void anotherClusterOrVoterIsRefused() {
+    void anotherClusterOrVoterIsRejected() {
         QuorumRequest vote = new QuorumRequest.Vote(7, 1, 6, 42, true);
         ApiMessage toThree = here.encode(vote, 3);
         assertThat(errorOf(there.decode(toThree, (short) 2))).isEqualTo(Errors.INVALID_VOTER_KEY);
@@ -125,7 +125,7 @@ final class QuorumCodecTest {
     }
 
     @Test
-    void requestsAboutAnythingElseAreRefused() {
+    void requestsAboutAnythingElseAreRejected() {
         assertThat(errorOf(there.decode(new VoteRequestData(), (short) 2)))
                 .isEqualTo(Errors.INVALID_REQUEST);
         VoteRequestData orders =

@@ -36,7 +36,7 @@ class BadInputTest {
         return VitrineCommand.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
     }
 
-    private void isRefused(String sentence, String... args) {
+    private void isRejected(String sentence, String... args) {
         assertThat(run(args)).as(String.join(" ", args)).isEqualTo(ExitCodes.REJECTED);
         assertThat(err.toString().lines()).singleElement().asString().contains(sentence);
         assertThat(out.toString()).isEmpty();
@@ -86,13 +86,13 @@ class BadInputTest {
                     simulate --seeds 1..2 --trace            | --trace takes one seed
                     """)
     void invalidCommandIsRejectedInOneSentence(String command, String sentence) {
-        isRefused(sentence, command.split(" "));
+        isRejected(sentence, command.split(" "));
     }
 
     /// Java passes bytes that it cannot decode as this character.
     @Test
     void nameThatTheLocaleCannotDecodeIsRejected() {
-        isRefused("\"M\uFFFDller.json\" cannot be read in the locale", "play", "M\uFFFDller.json");
+        isRejected("\"M\uFFFDller.json\" cannot be read in the locale", "play", "M\uFFFDller.json");
     }
 
     @Test
@@ -121,10 +121,10 @@ class BadInputTest {
     @Test
     void folderThatIsNotWritableIsRejected() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "kept");
-        isRefused(file + " is a file", "serve", "--port", "0", "--data", file.toString());
+        isRejected(file + " is a file", "serve", "--port", "0", "--data", file.toString());
         err.getBuffer().setLength(0);
         Path under = file.resolve("data");
-        isRefused("cannot write to " + under, "serve", "--port", "0", "--data", under.toString());
+        isRejected("cannot write to " + under, "serve", "--port", "0", "--data", under.toString());
         assertThat(file).hasContent("kept");
     }
 
@@ -133,7 +133,7 @@ class BadInputTest {
         Path data = folder.resolve("data");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
-            isRefused(
+            isRejected(
                     "port " + port + " is in use",
                     "serve",
                     "--port",
@@ -153,7 +153,7 @@ class BadInputTest {
                 data.resolve("cluster.properties"),
                 "cluster.id=N2mQmRpHLjsiVLZElvC_2w\nroles=COMBINED\n");
         Files.writeString(data.resolve("node-1/__cluster_metadata-0"), "");
-        isRefused(
+        isRejected(
                 "node 1 failed",
                 "serve",
                 "--brokers",
@@ -210,7 +210,7 @@ class BadInputTest {
         Path data = folder.resolve("data");
         try (Cluster _ = Cluster.start(ClusterConfig.ofBrokers(1).withDataDir(data))) {
             String[] serve = {"serve", "--port", "0", "--data", data.toString()};
-            isRefused("the data in " + data + " is in use by another cluster", serve);
+            isRejected("the data in " + data + " is in use by another cluster", serve);
             try (Served other = new Served(folder, "--data", data.toString())) {
                 assertThat(other.hasEnded()).isTrue();
                 assertThat(other.exitCode()).isEqualTo(ExitCodes.REJECTED);

@@ -134,7 +134,7 @@ final class PlayTest {
     }
 
     @Test
-    void brokenFileIsRefusedWithItsPlace() throws IOException {
+    void brokenFileIsRejectedWithItsPlace() throws IOException {
         Path broken = folder.resolve("broken.json");
         Files.writeString(broken, "{\n  \"titel\": \"T\"\n}\n");
 
@@ -148,7 +148,7 @@ final class PlayTest {
     }
 
     @Test
-    void brokenCourseIsRefusedWithItsPlace() throws IOException {
+    void brokenCourseIsRejectedWithItsPlace() throws IOException {
         Files.createDirectory(folder.resolve("scenarios"));
         Files.writeString(folder.resolve("scenarios/course.json"), "{ \"part\": [] }");
         System.setProperty("vitrine.home", folder.toString());

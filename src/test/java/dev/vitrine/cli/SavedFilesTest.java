@@ -149,7 +149,7 @@ final class SavedFilesTest {
     }
 
     @Test
-    void oldEncodingOfWindowsIsRefusedWithItsLine() throws IOException {
+    void oldEncodingOfWindowsIsRejectedWithItsLine() throws IOException {
         Path file =
                 Files.write(
                         folder.resolve("mine.json"),
@@ -161,7 +161,7 @@ final class SavedFilesTest {
     }
 
     @Test
-    void topicWithAnUmlautIsRefusedAsInKafka() throws IOException {
+    void topicWithAnUmlautIsRejectedAsInKafka() throws IOException {
         assertThat(run("validate", lesson("menu", "menü"))).isEqualTo(ExitCodes.FAILED);
         assertThat(err.toString().strip())
                 .isEqualTo(
@@ -215,7 +215,7 @@ final class SavedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"till ", "ti\\nll", "till #2 left"})
-    void clientNameThatWouldBeMisreadIsRefused(String name) throws IOException {
+    void clientNameThatWouldBeMisreadIsRejected(String name) throws IOException {
         assertThat(run("validate", lesson("till", name))).isEqualTo(ExitCodes.FAILED);
         assertThat(err.toString()).contains("is not a valid producer name: ").hasLineCount(1);
     }

@@ -151,7 +151,7 @@ class BadFramesTest {
 
     /// Four million elements of a byte each are half a gigabyte once they are objects.
     @Test
-    void aRequestThatUnfoldsToFarMoreThanItsBytesIsRefused() throws Exception {
+    void aRequestThatUnfoldsToFarMoreThanItsBytesIsRejected() throws Exception {
         int topics = 4_000_000;
         try (RawClient client = new RawClient(port)) {
             client.sendFrame(metadataOf(topics, new byte[2 * topics]));

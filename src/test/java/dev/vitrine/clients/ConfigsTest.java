@@ -146,7 +146,7 @@ class ConfigsTest {
     }
 
     @Test
-    void whatKafkaRefusesIsRefused() throws Exception {
+    void whatKafkaRejectsIsRejected() throws Exception {
         kafka.createTopic("refuses", 1, 1);
         ConfigResource topic = new ConfigResource(Type.TOPIC, "refuses");
 

@@ -260,7 +260,7 @@ class TransactionalLessonClientsTest {
     }
 
     @Test
-    void aCallThatKafkaWouldRefuseIsRefusedAtOnce() {
+    void aCallThatKafkaWouldRejectIsRejectedAtOnce() {
         startProducer("bank", "bank");
         workload.startProducer(ProducerPlan.of("shop", "orders"));
 

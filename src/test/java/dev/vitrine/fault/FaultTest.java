@@ -129,7 +129,7 @@ class FaultTest {
                     deliver #1 2      | deliver takes one frame number: deliver #17
                     deliver 2         | deliver takes a link, with or without an API
                     """)
-    void otherWordsAreRefusedWithASentence(String words, String sentence) {
+    void otherWordsAreRejectedWithASentence(String words, String sentence) {
         assertThatThrownBy(() -> Fault.parse(words))
                 .isInstanceOf(FaultSyntaxException.class)
                 .hasMessageContaining(sentence);

@@ -39,7 +39,7 @@ class TimeCommandTest {
                 "time pause 2",
                 "pause"
             })
-    void otherWordsAreRefusedWithASentence(String words) {
+    void otherWordsAreRejectedWithASentence(String words) {
         assertThatThrownBy(() -> TimeCommand.parse(words))
                 .isInstanceOf(FaultSyntaxException.class)
                 .hasMessageStartingWith("\"" + words + "\" is not a time command; use");

@@ -356,7 +356,7 @@ class ClusterTest extends WithToys {
     }
 
     @Test
-    void aFolderInUseOrSomebodyElsesIsRefused(@TempDir Path data) throws Exception {
+    void aFolderInUseOrSomebodyElsesIsRejected(@TempDir Path data) throws Exception {
         ClusterConfig config = ClusterConfig.ofBrokers(2).withDataDir(data);
         start(config, Toy::new);
         String id = cluster.clusterId();
@@ -388,7 +388,7 @@ class ClusterTest extends WithToys {
     }
 
     @Test
-    void aClusterThatMakesNoSenseIsRefused() {
+    void aClusterThatMakesNoSenseIsRejected() {
         assertThatThrownBy(() -> start(ClusterConfig.ofBrokers(0), Toy::new))
                 .hasMessage("a cluster can start with 1 to 9 nodes, not 0");
         assertThatThrownBy(() -> start(ClusterConfig.ofBrokers(10), Toy::new))

@@ -45,7 +45,7 @@ class DataFolderTest extends WithToys {
         }
     }
 
-    private void isRefusedAndStaysAsItIs(String sentence) throws IOException {
+    private void isRejectedAndStaysAsItIs(String sentence) throws IOException {
         List<Path> before = all();
         assertThatThrownBy(() -> start(3))
                 .isInstanceOf(ClusterException.class)
@@ -66,23 +66,23 @@ class DataFolderTest extends WithToys {
                 // A single partition.
                 "leader-epoch-checkpoint partition.metadata 00000000000000000000.log"
             })
-    void aFolderOfKafkasIsRefused(String names) throws IOException {
+    void aFolderOfKafkasIsRejected(String names) throws IOException {
         make(names.split(" "));
-        isRefusedAndStaysAsItIs(data + " belongs to Apache Kafka; choose another folder");
+        isRejectedAndStaysAsItIs(data + " belongs to Apache Kafka; choose another folder");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"kafka-logs", "node-1"})
-    void aFolderThatContainsOneOfKafkasIsRefused(String name) throws IOException {
+    void aFolderThatContainsOneOfKafkasIsRejected(String name) throws IOException {
         make(name + "/meta.properties", "notes.txt");
-        isRefusedAndStaysAsItIs(
+        isRejectedAndStaysAsItIs(
                 data.resolve(name)
                         + " belongs to a Kafka broker, or to a Vitrine cluster whose"
                         + " cluster.properties is missing");
     }
 
     @Test
-    void aNewFolderInOneOfKafkasIsRefused() throws IOException {
+    void aNewFolderInOneOfKafkasIsRejected() throws IOException {
         make("meta.properties");
         Path within = data.resolve("vitrine");
         assertThatThrownBy(() -> start(ClusterConfig.ofBrokers(1).withDataDir(within), Toy::new))
@@ -120,7 +120,7 @@ class DataFolderTest extends WithToys {
     }
 
     @Test
-    void theFolderOfASingleBrokerIsRefused() {
+    void theFolderOfASingleBrokerIsRejected() {
         storedThree();
         Path one = data.resolve("node-1");
         assertThatThrownBy(() -> start(ClusterConfig.ofBrokers(1).withDataDir(one), Toy::new))
@@ -132,7 +132,7 @@ class DataFolderTest extends WithToys {
         String id = storedThree();
         RetriedFiles.deleteAll(data.resolve("node-2"));
         RetriedFiles.deleteAll(data.resolve("node-3"));
-        isRefusedAndStaysAsItIs(
+        isRejectedAndStaysAsItIs(
                 "part of the data in "
                         + data
                         + " is missing (node-2, node-3); put it back, or create an empty folder");
@@ -149,7 +149,7 @@ class DataFolderTest extends WithToys {
         for (int node = 1; node <= 3; node++) {
             Files.move(data.resolve("node-" + node), data.resolve("node-" + node + ".0a-stray"));
         }
-        isRefusedAndStaysAsItIs(
+        isRejectedAndStaysAsItIs(
                 "has renamed it (node-1.0a-stray, node-2.0a-stray, node-3.0a-stray)");
 
         for (int node = 1; node <= 3; node++) {

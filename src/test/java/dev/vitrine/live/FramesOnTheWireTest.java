@@ -61,7 +61,7 @@ class FramesOnTheWireTest {
     }
 
     @Test
-    void aLengthBeyondTheLimitOrBelowZeroIsRefused() {
+    void aLengthBeyondTheLimitOrBelowZeroIsRejected() {
         for (int length : new int[] {101, Integer.MAX_VALUE, -1, Integer.MIN_VALUE}) {
             assertThatThrownBy(() ->
                             new FrameReader(100).accept(ByteBuffer.allocate(4).putInt(0, length)))

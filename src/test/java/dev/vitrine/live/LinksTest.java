@@ -158,7 +158,7 @@ class LinksTest extends TwoTalkers {
         "cut clients 1, heal checkout 1",
         "hold clients->1, release checkout->1"
     })
-    void aRepairOfAPartOfAFaultIsRefusedAndSaysWhy(String fault, String repair) throws Exception {
+    void aRepairOfAPartOfAFaultIsRejectedAndSaysWhy(String fault, String repair) throws Exception {
         apply(fault);
         assertThatThrownBy(() -> apply(repair))
                 .isInstanceOf(ClusterException.class)

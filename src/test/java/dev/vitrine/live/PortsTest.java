@@ -37,8 +37,8 @@ class PortsTest {
         int broker = ports.brokerPort();
         for (int round = 0; round < 3; round++) {
             ports.hold();
-            assertRefused(broker);
-            assertRefused(ports.controllerPort());
+            assertRejected(broker);
+            assertRejected(ports.controllerPort());
             ports.listen().close();
             assertThat(ports.brokerPort()).isEqualTo(broker);
         }
@@ -47,7 +47,7 @@ class PortsTest {
     @Test
     void aWronglyAdvertisedPortRefuses() {
         ports.listen().close();
-        assertRefused(ports.advertise(0));
+        assertRejected(ports.advertise(0));
     }
 
     @Test
@@ -60,7 +60,7 @@ class PortsTest {
         }
     }
 
-    private static void assertRefused(int port) {
+    private static void assertRejected(int port) {
         for (InetAddress address : Ports.LOOPBACKS) {
             assertThatThrownBy(
                             () -> {

@@ -57,12 +57,12 @@ final class PartitionLogTest {
 
     private InvalidRecordsException rejected(MemoryRecords records) {
         long end = log.logEndOffset();
-        InvalidRecordsException refused =
+        InvalidRecordsException rejected =
                 catchThrowableOfType(
                         InvalidRecordsException.class, () -> log.appendAsLeader(records, 9));
-        assertThat(refused).isNotNull();
+        assertThat(rejected).isNotNull();
         assertThat(log.logEndOffset()).isEqualTo(end);
-        return refused;
+        return rejected;
     }
 
     @Test
@@ -352,7 +352,7 @@ final class PartitionLogTest {
     }
 
     @Test
-    void whatIsNotABatchIsRefusedWithKafkasError() {
+    void whatIsNotABatchIsRejectedWithKafkasError() {
         byte[] good = new byte[of("value").sizeInBytes()];
         of("value").buffer().get(good);
         byte[] flipped = good.clone();
@@ -384,7 +384,7 @@ final class PartitionLogTest {
     }
 
     @Test
-    void aProducersBatchWithoutASequenceNumberIsRefused() {
+    void aProducersBatchWithoutASequenceNumberIsRejected() {
         ByteBuffer unnumbered = copy(idempotent(7, 0, 0, "a")).putInt(53, -1);
         assertThat(rejected(MemoryRecords.readableRecords(reseal(unnumbered))).error())
                 .isEqualTo(Errors.INVALID_RECORD);
@@ -404,7 +404,7 @@ final class PartitionLogTest {
     }
 
     @Test
-    void everyFlippedBitOfABatchIsRefusedOrHarmless() {
+    void everyFlippedBitOfABatchIsRejectedOrHarmless() {
         byte[] good = new byte[of("value", "w").sizeInBytes()];
         of("value", "w").buffer().get(good);
         for (int bit = 0; bit < good.length * 8; bit++) {
@@ -449,7 +449,7 @@ final class PartitionLogTest {
     }
 
     @Test
-    void aRecordThatUnpacksToMoreThanAllowedIsRefused() {
+    void aRecordThatUnpacksToMoreThanAllowedIsRejected() {
         open(Configs.kept().maxDecompressedBytes(1_000).config());
         SimpleRecord large = record(1, "k", "a".repeat(1_000));
         assertThat(rejected(MemoryRecords.withRecords(Compression.gzip().build(), large)).error())
@@ -478,7 +478,7 @@ final class PartitionLogTest {
     }
 
     @Test
-    void aCompactedTopicRefusesRecordsWithoutKeyAlone() {
+    void aCompactedTopicRejectsRecordsWithoutKeyAlone() {
         open(Configs.kept().compacted().config());
         for (Compression compression : List.of(Compression.NONE, Compression.gzip().build())) {
             MemoryRecords mixed =
@@ -487,12 +487,12 @@ final class PartitionLogTest {
                             record(1, "k", "a"),
                             record(2, null, "b"),
                             record(3, null, "c"));
-            InvalidRecordsException refused = rejected(mixed);
-            assertThat(refused.error()).isEqualTo(Errors.INVALID_RECORD);
-            assertThat(refused.recordErrors())
+            InvalidRecordsException rejected = rejected(mixed);
+            assertThat(rejected.error()).isEqualTo(Errors.INVALID_RECORD);
+            assertThat(rejected.recordErrors())
                     .extracting(InvalidRecordsException.RecordError::batchIndex)
                     .containsExactly(1, 2);
-            assertThat(refused.recordErrors().getFirst().message())
+            assertThat(rejected.recordErrors().getFirst().message())
                     .isEqualTo(
                             "Compacted topic cannot accept message without key in topic partition"
                                     + " orders-0");
@@ -501,21 +501,21 @@ final class PartitionLogTest {
     }
 
     @Test
-    void timesThatAreTooFarOffAreRefusedAlone() {
+    void timesThatAreTooFarOffAreRejectedAlone() {
         nowMs = 10_000;
         open(Configs.kept().timestamps(new TimestampConfig(false, 1_000, 500)).config());
         for (Compression compression : List.of(Compression.NONE, Compression.zstd().build())) {
             MemoryRecords mixed = Batches.timed(compression, 9_000, 8_999, -1, 10_500, 10_501);
-            InvalidRecordsException refused =
+            InvalidRecordsException rejected =
                     org.assertj.core.api.Assertions.catchThrowableOfType(
                             InvalidRecordsException.class, () -> log.appendAsLeader(mixed, 0));
-            assertThat(refused.error()).isEqualTo(Errors.INVALID_TIMESTAMP);
-            assertThat(refused)
+            assertThat(rejected.error()).isEqualTo(Errors.INVALID_TIMESTAMP);
+            assertThat(rejected)
                     .hasMessage("One or more records have been rejected due to invalid timestamp");
-            assertThat(refused.recordErrors())
+            assertThat(rejected.recordErrors())
                     .extracting(InvalidRecordsException.RecordError::batchIndex)
                     .containsExactly(1, 4);
-            assertThat(refused.recordErrors().getFirst().message())
+            assertThat(rejected.recordErrors().getFirst().message())
                     .isEqualTo(
                             "Timestamp 8999 of message with offset 1 is out of range. The timestamp"
                                     + " should be within [9000, 10500]");
@@ -571,7 +571,7 @@ final class PartitionLogTest {
     }
 
     @Test
-    void aBatchThatIsTooLargeAsTheTopicKeepsItIsRefused() {
+    void aBatchThatIsTooLargeAsTheTopicKeepsItIsRejected() {
         open(
                 Configs.kept()
                         .maxMessageBytes(500)
@@ -618,10 +618,10 @@ final class PartitionLogTest {
         for (Compression compression : List.of(Compression.NONE, Compression.gzip().build())) {
             ByteBuffer stamped = copy(timed(compression, 1, 2));
             stamped.putShort(21, (short) (stamped.getShort(21) | 8));
-            InvalidRecordsException refused =
+            InvalidRecordsException rejected =
                     rejected(MemoryRecords.readableRecords(reseal(stamped)));
-            assertThat(refused.error()).isEqualTo(Errors.INVALID_TIMESTAMP);
-            assertThat(refused.recordErrors()).hasSize(2);
+            assertThat(rejected.error()).isEqualTo(Errors.INVALID_TIMESTAMP);
+            assertThat(rejected.recordErrors()).hasSize(2);
         }
         append(timed(Compression.NONE, 1, 2), 0);
     }

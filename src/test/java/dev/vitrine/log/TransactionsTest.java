@@ -37,7 +37,7 @@ final class TransactionsTest {
         log = Logs.open(storage, DIRECTORY, SMALL, () -> 0);
     }
 
-    private Errors refused(MemoryRecords records, AppendOrigin origin) {
+    private Errors rejected(MemoryRecords records, AppendOrigin origin) {
         return catchThrowableOfType(
                         InvalidRecordsException.class, () -> log.appendAsLeader(records, 0, origin))
                 .error();
@@ -107,7 +107,7 @@ final class TransactionsTest {
     @Test
     void inATransactionAProducerSendsNothingElse() throws InvalidRecordsException {
         append(transactional(7, 0, 0, "a"));
-        assertThat(refused(idempotent(7, 0, 1, "b"), AppendOrigin.CLIENT))
+        assertThat(rejected(idempotent(7, 0, 1, "b"), AppendOrigin.CLIENT))
                 .isEqualTo(Errors.INVALID_TXN_STATE);
         end(7, true, 0);
         assertThat(append(idempotent(7, 0, 1, "b"))).isEqualTo(2);
@@ -117,11 +117,11 @@ final class TransactionsTest {
     void aMarkerFencesOlderProducersAndOlderCoordinators() throws InvalidRecordsException {
         append(transactional(7, 0, 0, "a"));
         log.appendAsLeader(marker(7, 1, false, 5), 0, AppendOrigin.COORDINATOR);
-        assertThat(refused(transactional(7, 0, 1, "b"), AppendOrigin.CLIENT))
+        assertThat(rejected(transactional(7, 0, 1, "b"), AppendOrigin.CLIENT))
                 .isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
-        assertThat(refused(marker(7, 1, true, 4), AppendOrigin.COORDINATOR))
+        assertThat(rejected(marker(7, 1, true, 4), AppendOrigin.COORDINATOR))
                 .isEqualTo(Errors.TRANSACTION_COORDINATOR_FENCED);
-        assertThat(refused(marker(7, 1, true, 5), AppendOrigin.CLIENT))
+        assertThat(rejected(marker(7, 1, true, 5), AppendOrigin.CLIENT))
                 .isEqualTo(Errors.INVALID_RECORD);
         assertThat(log.activeProducers())
                 .containsExactly(new ActiveProducer(7, (short) 1, -1, 1_000, 5, -1));
@@ -142,7 +142,7 @@ final class TransactionsTest {
         String before = log.producers();
         reopen();
         assertThat(log.producers()).isEqualTo(before).contains("8 epoch 0 in a transaction from 2");
-        assertThat(refused(transactional(7, 2, 0, "b"), AppendOrigin.CLIENT))
+        assertThat(rejected(transactional(7, 2, 0, "b"), AppendOrigin.CLIENT))
                 .isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
         assertThat(log.lastStableOffset(log.logEndOffset())).isEqualTo(log.logStartOffset());
     }

@@ -75,14 +75,14 @@ final class ChallengeLimitsTest {
                                 @Override
                                 public void onTest(Map<String, String> values) {
                                     duringTheTest.add(
-                                            refusal(
+                                            rejection(
                                                     player,
                                                     new Action.Configure(
                                                             new Owner.Topic("orders"),
                                                             "retention.ms",
                                                             "2000")));
                                     duringTheTest.add(
-                                            refusal(player, new Action.Send("shop", 1, -1)));
+                                            rejection(player, new Action.Send("shop", 1, -1)));
                                 }
                             });
 
@@ -96,7 +96,7 @@ final class ChallengeLimitsTest {
         }
     }
 
-    private static String refusal(Player player, Action action) {
+    private static String rejection(Player player, Action action) {
         try {
             player.run().executor().change(action).join();
             return "allowed: " + action.text();
@@ -108,12 +108,12 @@ final class ChallengeLimitsTest {
     private static void change(Player player) {
         ActionExecutor executor = player.run().executor();
         ProducerPlan shop = Objects.requireNonNull(player.run().workload().producerPlan("shop"));
-        assertRefused(executor, Action.of(new Fault.Kill(1, false)));
-        assertRefused(executor, new Action.Send("shop", 1, -1));
-        assertRefused(executor, new Action.StopClient("shop"));
-        assertRefused(executor, new Action.StopClient("cook1"));
-        assertRefused(executor, new Action.CreatePartitions("orders", 3, List.of()));
-        assertRefused(executor, new Action.StartProducer(shop.withRecordsPerSecond(5)));
+        assertRejected(executor, Action.of(new Fault.Kill(1, false)));
+        assertRejected(executor, new Action.Send("shop", 1, -1));
+        assertRejected(executor, new Action.StopClient("shop"));
+        assertRejected(executor, new Action.StopClient("cook1"));
+        assertRejected(executor, new Action.CreatePartitions("orders", 3, List.of()));
+        assertRejected(executor, new Action.StartProducer(shop.withRecordsPerSecond(5)));
         assertThat(player.run().workload().clients()).contains("shop");
 
         executor.change(new Action.StartProducer(allAcks(shop))).join();
@@ -137,7 +137,7 @@ final class ChallengeLimitsTest {
                 plan.settings());
     }
 
-    private static void assertRefused(ActionExecutor executor, Action action) {
+    private static void assertRejected(ActionExecutor executor, Action action) {
         assertThatExceptionOfType(ClusterException.class)
                 .isThrownBy(() -> executor.change(action))
                 .withMessage(

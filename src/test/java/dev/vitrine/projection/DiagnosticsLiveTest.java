@@ -286,7 +286,7 @@ final class DiagnosticsLiveTest {
     }
 
     @Test
-    void aRefusedBatchGoesBackToTheKillThatShrankTheInSyncSet() throws Exception {
+    void aRejectedBatchGoesBackToTheKillThatShrankTheInSyncSet() throws Exception {
         createOrders(1, Map.of("min.insync.replicas", "3"));
         await("orders", now -> now.partition("orders", 0) != null && isWhole(now));
         int victim =

@@ -358,7 +358,7 @@ final class QuorumTest {
     }
 
     @Test
-    void nonsenseIsRefusedAndChangesNothing() {
+    void nonsenseIsRejectedAndChangesNothing() {
         QuorumWorld world = new QuorumWorld(13, 3, 0).startAll();
         QuorumWorld.Machine leader = world.awaitLeader();
         int epoch = leader.ledTerm;

@@ -46,12 +46,12 @@ class EventJsonTest {
                 "{\"type\":\"NodePaused\",\"node\":1.5e99,\"atMs\":5,\"paused\":true}",
                 "{\"type\":\"NodePaused\",\"node\":"
             })
-    void whatIsNoEventIsRefusedWithASentence(String line) {
+    void whatIsNoEventIsRejectedWithASentence(String line) {
         assertThatThrownBy(() -> EventJson.read(line)).isInstanceOf(RecordingException.class);
     }
 
     @Test
-    void aLineThatNestsWithoutEndIsRefused() {
+    void aLineThatNestsWithoutEndIsRejected() {
         String line = "{\"type\":\"NodePaused\",\"node\":" + "[".repeat(100_000);
         assertThatThrownBy(() -> EventJson.read(line)).isInstanceOf(RecordingException.class);
     }

@@ -163,7 +163,7 @@ class RecordingFileTest {
                     {"vitrine":6}%{"type":"Batches","topicId":"a","partition":0,"firstOffset":0,"lastOffset":0,"bytes":null} | is corrupt in line 2: not a valid body
                     {"vitrine":6}%{"atMs":1,"entry":{"type":"Sent","producer":null,"topic":"t"}}%{"end":0} | is corrupt: its events contradict each other
                     """)
-    void whatIsNoRecordingIsRefusedWithASentence(String text, String sentence) throws IOException {
+    void whatIsNoRecordingIsRejectedWithASentence(String text, String sentence) throws IOException {
         Files.write(file(), packed(text.replace('%', '\n').getBytes(StandardCharsets.UTF_8)));
         assertThatThrownBy(() -> RecordingFile.open(file()))
                 .isInstanceOf(RecordingException.class)
@@ -173,7 +173,7 @@ class RecordingFileTest {
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MAX_VALUE, RecordingFile.TIME_MS_MAX + 1, -1})
-    void whatHappensAtNoTimeIsRefused(long atMs) {
+    void whatHappensAtNoTimeIsRejected(long atMs) {
         try (Recording recording = new Recording()) {
             recording.add(new Event.HighWatermarkMoved(1, atMs, "orders", 0, 2));
             RecordingFile.save(recording, "", file());
@@ -183,7 +183,7 @@ class RecordingFileTest {
     }
 
     @Test
-    void aFileThatIsNotThereOrNotPackedIsRefused() throws IOException {
+    void aFileThatIsNotThereOrNotPackedIsRejected() throws IOException {
         assertThatThrownBy(() -> RecordingFile.open(file()))
                 .hasMessage("there is no file " + file());
         Files.writeString(file(), "{\"vitrine\":4}");
@@ -240,7 +240,7 @@ class RecordingFileTest {
     }
 
     @Test
-    void aLineWithoutEndIsRefused() throws IOException {
+    void aLineWithoutEndIsRejected() throws IOException {
         String endless = "{\"vitrine\":4}\n{\"type\":\"" + "x".repeat(5 << 20);
         Files.write(file(), packed(endless.getBytes(StandardCharsets.UTF_8)));
         assertThatThrownBy(() -> RecordingFile.open(file()))
@@ -248,7 +248,7 @@ class RecordingFileTest {
     }
 
     @Test
-    void aFileThatIsDamagedByChanceOpensOrIsRefused() throws IOException {
+    void aFileThatIsDamagedByChanceOpensOrIsRejected() throws IOException {
         byte[] whole = saved(300);
         byte[] text = unpacked(whole);
         Random random = new Random(11);

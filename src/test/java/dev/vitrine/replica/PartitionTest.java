@@ -123,7 +123,7 @@ final class PartitionTest {
     }
 
     @Test
-    void followerIsProposedAgainAfterARefusal() {
+    void followerIsProposedAgainAfterARejection() {
         decide(List.of(1, 2), 1, 1);
         fetches(3, 0);
         fetches(3, 0);
@@ -478,16 +478,16 @@ final class PartitionTest {
     private static final class Proposals implements IsrPort {
         private final List<List<Integer>> asked = new ArrayList<>();
         private boolean eligible = true;
-        private Runnable refused = () -> {};
+        private Runnable rejected = () -> {};
 
         @Override
-        public void propose(Assignment current, List<Integer> isr, Runnable refused) {
+        public void propose(Assignment current, List<Integer> isr, Runnable rejected) {
             asked.add(isr);
-            this.refused = refused;
+            this.rejected = rejected;
         }
 
         private void reject() {
-            refused.run();
+            rejected.run();
         }
 
         @Override

@@ -118,7 +118,7 @@ class RecordedMomentTest {
     }
 
     @Test
-    void aLogThatWasNotThereIsRefused() {
+    void aLogThatWasNotThereIsRejected() {
         RecordedMoment then = new RecordedRun(run).at(5);
 
         assertThatThrownBy(() -> then.records(ID, 2, 0, 10))

@@ -113,7 +113,7 @@ final class SimProducerTest {
 
     /// As Kafka's own producer does (KIP-360).
     @Test
-    void aRefusedSequenceBeginsANewEpoch() {
+    void aRejectedSequenceBeginsANewEpoch() {
         sendThree(Errors.NONE, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.NONE, Errors.NONE);
         assertThat(batches).containsExactly("epoch 0: 0", "epoch 0: 1", "epoch 1: 0", "epoch 1: 1");
     }

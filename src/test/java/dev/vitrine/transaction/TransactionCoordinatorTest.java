@@ -748,7 +748,7 @@ final class TransactionCoordinatorTest {
     }
 
     @Test
-    void aSessionThatIsNotStoredIsRefused() {
+    void aSessionThatIsNotStoredIsRejected() {
         List<Errors> told = beginSession(10_000);
         failOver(false);
 

@@ -41,7 +41,7 @@ class InspectorJourneyTest {
     }
 
     @Test
-    void aTopicsSettingIsChangedRefusedAndTakenBack() {
+    void aTopicsSettingIsChangedRejectedAndTakenBack() {
         select(new Subject.OfTopic("orders"));
         Await.until("its settings", () -> field("#setting-min-insync-replicas") != null);
 

@@ -27,10 +27,10 @@ final class DuplicateNameGuardTest {
 
     @ParameterizedTest
     @ValueSource(shorts = {3, 12, 13})
-    void aTopicThatIsNamedOverAndOverIsRefused(short version) {
+    void aTopicThatIsNamedOverAndOverIsRejected(short version) {
         assertThat(read(version, produce(DuplicateNameGuard.SAME_MAX, 1)))
                 .hasSize(DuplicateNameGuard.SAME_MAX);
-        assertRefused(ApiKeys.PRODUCE, version, produce(DuplicateNameGuard.SAME_MAX + 1, 1));
+        assertRejected(ApiKeys.PRODUCE, version, produce(DuplicateNameGuard.SAME_MAX + 1, 1));
         assertThat(read(version, produce(MANY, MANY))).hasSize(MANY);
     }
 
@@ -40,14 +40,14 @@ final class DuplicateNameGuardTest {
                         Frames.decodeRequest(
                                 frame(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1, alter(MANY, 1))))
                 .isNotNull();
-        assertRefused(
+        assertRejected(
                 ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1, alter(1, DuplicateNameGuard.SAME_MAX + 1));
     }
 
     /// A node would read it again as often as the frame says that there are such fields: two
     /// billion times.
     @Test
-    void anOptionalFieldOfLessThanNoBytesIsRefused() {
+    void anOptionalFieldOfLessThanNoBytesIsRejected() {
         // No topics, and one such field, of -6 bytes: as many as its number and its size take.
         byte[] body = {0, 0, 0, 0, 0, 0, 0, 1, 1, 0, -6, -1, -1, -1, 15};
         assertThatThrownBy(() ->
@@ -82,7 +82,7 @@ final class DuplicateNameGuardTest {
         return ((ProduceRequestData) body).topicData();
     }
 
-    private static void assertRefused(ApiKeys api, int version, ApiMessage request) {
+    private static void assertRejected(ApiKeys api, int version, ApiMessage request) {
         ByteBuffer frame = frame(api, version, request);
         assertThatThrownBy(() -> Frames.decodeRequest(frame))
                 .isInstanceOf(MalformedFrame.class)

@@ -97,10 +97,10 @@ class FieldMapTest {
                                 api.messageType.responseSchemas()[version],
                                 version);
                 byte[] response = response(api, version, told);
-                boolean isRefusal =
+                boolean isRejection =
                         told instanceof ApiVersionsResponseData versions
                                 && versions.errorCode() == Errors.UNSUPPORTED_VERSION.code();
-                if (!isRefusal) {
+                if (!isRejection) {
                     check(
                             FieldMap.ofResponse(response, response.length, request),
                             response,

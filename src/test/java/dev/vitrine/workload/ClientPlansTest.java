@@ -26,7 +26,7 @@ final class ClientPlansTest {
     private final ConsumerPlan consumer = ConsumerPlan.of("ann", "billing", "orders");
     private final Output inTransactions = new Output("bills", "billing-1");
 
-    private static void assertRefused(ThrowingCallable plan, String because) {
+    private static void assertRejected(ThrowingCallable plan, String because) {
         assertThatThrownBy(plan)
                 .isInstanceOf(WorkloadException.class)
                 .hasMessageContaining(because);
@@ -49,8 +49,8 @@ final class ClientPlansTest {
         assertThat(List.of("", longest + "a", " ann", "a\tb", "till #2 left"))
                 .noneMatch(ClientNames::isValid);
 
-        assertRefused(() -> ProducerPlan.of("", "orders"), "not a valid producer name");
-        assertRefused(() -> ConsumerPlan.of("", "billing", "orders"), "not a valid consumer name");
+        assertRejected(() -> ProducerPlan.of("", "orders"), "not a valid producer name");
+        assertRejected(() -> ConsumerPlan.of("", "billing", "orders"), "not a valid consumer name");
     }
 
     @Test
@@ -58,8 +58,8 @@ final class ClientPlansTest {
         ConsumerPlan longest =
                 ConsumerPlan.of("a".repeat(ClientNames.CHARS_MAX), "billing", "orders");
 
-        assertRefused(() -> longest.withOutput(new Output("bills", "")), "producer name");
-        assertRefused(
+        assertRejected(() -> longest.withOutput(new Output("bills", "")), "producer name");
+        assertRejected(
                 () -> longest.withFailures(new Failures("x", false, "dead")), "producer name");
     }
 
@@ -75,15 +75,15 @@ final class ClientPlansTest {
                         .withRecordsPerSecond(ProducerPlan.RECORDS_PER_SECOND_MAX);
         assertThat(largest.recordsPerSecond()).isEqualTo(100_000);
 
-        assertRefused(() -> producer("all", true, tooMany, none, 0), "at most 1000 keys");
-        assertRefused(() -> producer("all", true, none, tooMany, 0), "at most 1000 values");
-        assertRefused(
+        assertRejected(() -> producer("all", true, tooMany, none, 0), "at most 1000 keys");
+        assertRejected(() -> producer("all", true, none, tooMany, 0), "at most 1000 values");
+        assertRejected(
                 () -> producer("all", true, none, List.of(most.getFirst() + "a"), 0),
                 "at most 200 characters");
-        assertRefused(() -> producer("all", true, none, none, 1_000_001), "0 to 1000000 bytes");
-        assertRefused(() -> producer.withRecordsPerSecond(-1), "records a second");
-        assertRefused(() -> producer("2", false, none, none, 0), "acks must be 0, 1 or all");
-        assertRefused(() -> producer("1", true, none, none, 0), "needs acks=all");
+        assertRejected(() -> producer("all", true, none, none, 1_000_001), "0 to 1000000 bytes");
+        assertRejected(() -> producer.withRecordsPerSecond(-1), "records a second");
+        assertRejected(() -> producer("2", false, none, none, 0), "acks must be 0, 1 or all");
+        assertRejected(() -> producer("1", true, none, none, 0), "needs acks=all");
     }
 
     @Test
@@ -94,30 +94,30 @@ final class ClientPlansTest {
                         .with(Commit.NEVER, ConsumerPlan.PROCESSING_MS_MAX);
         assertThat(largest.processingMs()).isEqualTo(600_000);
 
-        assertRefused(() -> ConsumerPlan.of("ann", "", List.of(), Map.of()), "1 to 20 topics");
-        assertRefused(() -> consumer.with(Commit.AUTO, 600_001), "0 to 600000 ms");
+        assertRejected(() -> ConsumerPlan.of("ann", "", List.of(), Map.of()), "1 to 20 topics");
+        assertRejected(() -> consumer.with(Commit.AUTO, 600_001), "0 to 600000 ms");
     }
 
     @Test
-    void partsOfAConsumerThatContradictEachOtherAreRefused() {
-        assertRefused(() -> new Failures("", true, ""), "say which with failsOn");
-        assertRefused(() -> new Failures("x", true, "dead"), "not both");
-        assertRefused(() -> new Output("", "billing-1"), "say where with writesTo");
-        assertRefused(
+    void partsOfAConsumerThatContradictEachOtherAreRejected() {
+        assertRejected(() -> new Failures("", true, ""), "say which with failsOn");
+        assertRejected(() -> new Failures("x", true, "dead"), "not both");
+        assertRejected(() -> new Output("", "billing-1"), "say where with writesTo");
+        assertRejected(
                 () -> consumer.with(Commit.NEVER, 0).withOutput(inTransactions),
                 "leave out commit");
-        assertRefused(
+        assertRejected(
                 () -> ConsumerPlan.of("ann", "", "orders").withOutput(inTransactions),
                 "needs a group");
     }
 
     @Test
     void kafkasClientChecksEachSettingAndThenAllTogether() {
-        assertRefused(() -> producer.with("linger", "5"), "producer has no setting \"linger\"");
-        assertRefused(() -> consumer.with("max.poll.records", "0"), "must be at least 1");
+        assertRejected(() -> producer.with("linger", "5"), "producer has no setting \"linger\"");
+        assertRejected(() -> consumer.with("max.poll.records", "0"), "must be at least 1");
 
-        assertRefused(producer.with("retries", "0")::checkSettings, "cannot start producer shop");
-        assertRefused(
+        assertRejected(producer.with("retries", "0")::checkSettings, "cannot start producer shop");
+        assertRejected(
                 consumer.with("group.protocol", "consumer").with("session.timeout.ms", "9000")
                         ::checkSettings,
                 "session.timeout.ms");
@@ -128,7 +128,7 @@ final class ClientPlansTest {
         ProducerPlan plan = producer.with("partitioner.class", "no.such.Partitioner");
         plan.checkSettings();
 
-        assertRefused(() -> ClientSettings.ofProducer(plan, NO_BROKER), "no.such.Partitioner");
+        assertRejected(() -> ClientSettings.ofProducer(plan, NO_BROKER), "no.such.Partitioner");
     }
 
     @Test

@@ -95,14 +95,14 @@ final class AddPartitionsToTxnApi implements Handler {
             AddPartitionsToTxnTopicCollection topics,
             Consumer<AddPartitionsToTxnTopicResultCollection> reply) {
         NavigableSet<TopicPartition> partitions = partitions(topics);
-        TreeMap<TopicPartition, Errors> refused = new TreeMap<>();
+        TreeMap<TopicPartition, Errors> rejected = new TreeMap<>();
         for (TopicPartition partition : partitions) {
-            refused.put(partition, refusal(call, partition));
+            rejected.put(partition, rejection(call, partition));
         }
-        if (refused.values().stream().anyMatch(error -> error != Errors.NONE)) {
-            refused.replaceAll(
+        if (rejected.values().stream().anyMatch(error -> error != Errors.NONE)) {
+            rejected.replaceAll(
                     (_, error) -> error == Errors.NONE ? Errors.OPERATION_NOT_ATTEMPTED : error);
-            reply.accept(byTopic(refused));
+            reply.accept(byTopic(rejected));
         } else if (verifyOnly) {
             transactions.verifyPartitions(
                     claim, partitions, results -> reply.accept(byTopic(results)));
@@ -118,7 +118,7 @@ final class AddPartitionsToTxnApi implements Handler {
     }
 
     /// A producer may not write to internal topics.
-    private Errors refusal(ApiRequest call, TopicPartition partition) {
+    private Errors rejection(ApiRequest call, TopicPartition partition) {
         if (call.version() < BATCHED_SINCE && Topic.isInternal(partition.topic())) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }

@@ -140,8 +140,8 @@ final class ConfigChanges implements Handler {
                 case TOPIC, CLIENT_METRICS, GROUP -> {}
             }
             return null;
-        } catch (RejectedChange refused) {
-            return new Outcome(refused.error, refused.getMessage());
+        } catch (RejectedChange rejected) {
+            return new Outcome(rejected.error, rejected.getMessage());
         }
     }
 

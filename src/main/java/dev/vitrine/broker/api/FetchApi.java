@@ -86,7 +86,7 @@ public final class FetchApi implements Handler {
         FetchRound.ReadParameters parameters = parameters(call, request);
         switch (FetchScope.open(
                 sessions, metadata, request, call.version() >= 13, parameters.fromFollower())) {
-            case FetchScope.Opening.Refused(Errors error) ->
+            case FetchScope.Opening.Rejected(Errors error) ->
                     call.reply(new FetchResponseData().setErrorCode(error.code()));
             case FetchScope.Opening.Open(FetchScope scope) ->
                     new Fetch(call, request, parameters, scope).begin();

@@ -32,7 +32,7 @@ final class FetchScope {
     sealed interface Opening {
         record Open(FetchScope scope) implements Opening {}
 
-        record Refused(Errors error) implements Opening {}
+        record Rejected(Errors error) implements Opening {}
     }
 
     private sealed interface Kind {
@@ -87,13 +87,13 @@ final class FetchScope {
         }
         FetchSession session = sessions.find(request.sessionId());
         if (session == null) {
-            return new Opening.Refused(Errors.FETCH_SESSION_ID_NOT_FOUND);
+            return new Opening.Rejected(Errors.FETCH_SESSION_ID_NOT_FOUND);
         }
         if (session.epoch() != epoch) {
-            return new Opening.Refused(Errors.INVALID_FETCH_SESSION_EPOCH);
+            return new Opening.Rejected(Errors.INVALID_FETCH_SESSION_EPOCH);
         }
         if (session.byId() != byId) {
-            return new Opening.Refused(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
+            return new Opening.Rejected(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
         }
         update(session, named.values(), request);
         if (session.size() == 0) {

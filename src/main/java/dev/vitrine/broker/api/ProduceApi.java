@@ -203,9 +203,9 @@ public final class ProduceApi implements Handler {
                     request.transactionalId(),
                     partition,
                     records.batches().iterator().next(),
-                    refusal -> {
-                        if (refusal.isPresent()) {
-                            done.accept(refusal.get());
+                    rejection -> {
+                        if (rejection.isPresent()) {
+                            done.accept(rejection.get());
                             return;
                         }
                         int timeoutMs = Math.max(0, request.timeoutMs());

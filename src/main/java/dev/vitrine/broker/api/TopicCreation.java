@@ -41,7 +41,7 @@ public final class TopicCreation {
 
     /// The most rejected topics whose errors are remembered. Above this limit all are forgotten,
     /// and reported again.
-    static final int REFUSED_MAX = 100;
+    static final int REJECTED_MAX = 100;
 
     private final MetadataView metadata;
     private final int brokers;
@@ -123,7 +123,7 @@ public final class TopicCreation {
                     new Reason.TopicRejected(
                             error.name(),
                             topic.errorMessage() == null ? error.message() : topic.errorMessage());
-            if (rejected.size() >= REFUSED_MAX) {
+            if (rejected.size() >= REJECTED_MAX) {
                 rejected.clear();
             }
             if (!why.equals(rejected.put(topic.name(), why))) {

@@ -25,7 +25,7 @@ final class TransactionalBatchCheck {
     }
 
     /// @param then called once, now or later: with nothing when the batch may be appended at once,
-    ///   or with its refusal
+    ///   or with its rejection
     void run(
             ApiRequest call,
             @Nullable String transactionalId,

@@ -33,7 +33,7 @@ import java.util.List;
 /// 1. The controller has noticed each broker that died.
 /// 2. All replicas on running brokers are in sync.
 /// 3. No group rebalances, and its consumers have read everything.
-/// 4. Producers have their answers, or are refused again and again.
+/// 4. Producers have their answers, or are rejected again and again.
 ///
 /// While messages are held or lost, replicas and clients may never be ready. Then only the second
 /// condition counts, with a longer time.
@@ -51,8 +51,8 @@ public final class Activity {
     /// Kafka's own timeouts are about ten times longer.
     private static final int PRODUCTION_FACTOR = 10;
 
-    /// How often a producer must be refused while nothing else changes.
-    private static final int REFUSALS_MIN = 3;
+    /// How often a producer must be rejected while nothing else changes.
+    private static final int REJECTIONS_MIN = 3;
 
     private final Cluster cluster;
     private final Workload workload;
@@ -196,7 +196,7 @@ public final class Activity {
         if (!client.isHere() || produced == null || produced.pending() == 0) {
             return false;
         }
-        boolean isRefused = errors(now) - errorsBefore >= REFUSALS_MIN;
+        boolean isRejected = errors(now) - errorsBefore >= REJECTIONS_MIN;
         boolean isOffline =
                 client.topics().stream()
                         .map(now::topic)
@@ -204,7 +204,7 @@ public final class Activity {
                                 topic != null
                                         && topic.partitions().stream()
                                                 .anyMatch(PartitionView::isOffline));
-        return !isRefused && !isOffline;
+        return !isRejected && !isOffline;
     }
 
     private static long errors(Snapshot now) {

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Reads the text of a JSON file in UTF-8 or UTF-16. Other encodings are refused: nothing in a file
-/// tells Windows-1252 from its many relatives.
+/// Reads the text of a JSON file in UTF-8 or UTF-16. Other encodings are rejected: nothing in a
+/// file tells Windows-1252 from its many relatives.
 public final class JsonFile {
     private static final String SUFFIX = ".json";
 

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Says why the parser refused a text, and what to type instead. Jackson tells its reasons apart
+/// Says why the parser rejected a text, and what to type instead. Jackson tells its reasons apart
 /// only by their words; `SyntaxMistakeTest` fails when a new version changes them.
 final class SyntaxMistake {
     private static final String OTHER_QUOTES = "“”„‟«»‘’‚‹›'`´";
@@ -30,23 +30,23 @@ final class SyntaxMistake {
     private final int position;
 
     private SyntaxMistake(
-            String source, String text, JsonParser parser, JsonProcessingException refusal) {
+            String source, String text, JsonParser parser, JsonProcessingException rejection) {
         this.source = source;
         this.text = text;
-        this.reason = String.valueOf(refusal.getOriginalMessage());
+        this.reason = String.valueOf(rejection.getOriginalMessage());
         this.open = parser.getParsingContext();
         long offset =
-                (refusal.getLocation() == null
+                (rejection.getLocation() == null
                                 ? parser.currentTokenLocation()
-                                : refusal.getLocation())
+                                : rejection.getLocation())
                         .getCharOffset();
         this.position = Math.clamp(offset, 0, text.length());
     }
 
     static LessonFileException of(
-            String source, String text, JsonParser parser, JsonProcessingException refusal) {
-        SyntaxMistake mistake = new SyntaxMistake(source, text, parser, refusal);
-        return refusal instanceof StreamConstraintsException ? mistake.limit() : mistake.syntax();
+            String source, String text, JsonParser parser, JsonProcessingException rejection) {
+        SyntaxMistake mistake = new SyntaxMistake(source, text, parser, rejection);
+        return rejection instanceof StreamConstraintsException ? mistake.limit() : mistake.syntax();
     }
 
     private LessonFileException limit() {

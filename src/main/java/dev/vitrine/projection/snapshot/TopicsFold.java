@@ -42,7 +42,7 @@ public final class TopicsFold implements Copyable {
     private final Deque<String> deletedIds = new ArrayDeque<>();
 
     /// Why a topic cannot be created, by its name.
-    private final Map<String, String> refused = new TreeMap<>();
+    private final Map<String, String> rejected = new TreeMap<>();
 
     private final Rate appendRate = new Rate();
     private long recordsAppended;
@@ -66,7 +66,7 @@ public final class TopicsFold implements Copyable {
             topic = new Topic(event.topic(), event.topicId(), ordinal(event.topic()));
             topic.configs.putAll(event.configs());
             topics.put(event.topic(), topic);
-            refused.remove(event.topic());
+            rejected.remove(event.topic());
             if (!topic.isInternal()) {
                 activity.emit(
                         event.atMs(),
@@ -91,9 +91,9 @@ public final class TopicsFold implements Copyable {
     public void creationFailed(Event.TopicCreationFailed event) {
         boolean isNews =
                 !topics.containsKey(event.topic())
-                        && !ReasonText.of(event.why()).equals(refused.get(event.topic()));
-        if (isNews && refused.size() < SnapshotLimits.MISSING_TOPICS_MAX) {
-            refused.put(event.topic(), ReasonText.of(event.why()));
+                        && !ReasonText.of(event.why()).equals(rejected.get(event.topic()));
+        if (isNews && rejected.size() < SnapshotLimits.MISSING_TOPICS_MAX) {
+            rejected.put(event.topic(), ReasonText.of(event.why()));
             activity.emit(
                     event.atMs(), Severity.BAD, new Subject.OfTopic(event.topic()), event.text());
         }
@@ -101,7 +101,7 @@ public final class TopicsFold implements Copyable {
 
     /// Why an internal topic cannot be created, by its name.
     public Map<String, String> missing() {
-        Map<String, String> missing = new TreeMap<>(refused);
+        Map<String, String> missing = new TreeMap<>(rejected);
         missing.keySet().removeIf(topic -> !isInternal(topic));
         return Collections.unmodifiableMap(missing);
     }

@@ -68,7 +68,7 @@ public final class ClientPromises {
     private final Report report;
     private final CommittedLogs logs;
     private final ClusterView view;
-    private final SequenceRefusals refusals;
+    private final SequenceRejections rejections;
     private final OutdatedOffsets outdatedOffsets;
     private final TransactionOutcomes transactions;
     private final List<Sent> records = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class ClientPromises {
         this.logs = logs;
         this.view = view;
         this.report = report;
-        this.refusals = new SequenceRefusals(view, report);
+        this.rejections = new SequenceRejections(view, report);
         this.outdatedOffsets = new OutdatedOffsets(view);
         this.transactions = new TransactionOutcomes(logs, report);
     }
@@ -96,8 +96,8 @@ public final class ClientPromises {
         return transactions;
     }
 
-    public SequenceRefusals rejections() {
-        return refusals;
+    public SequenceRejections rejections() {
+        return rejections;
     }
 
     public OutdatedOffsets outdatedOffsets() {

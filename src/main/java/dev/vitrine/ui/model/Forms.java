@@ -119,7 +119,7 @@ public final class Forms {
 
         /// The error for a new producer, if any.
         public Optional<String> rejection(Snapshot snapshot) {
-            Optional<String> ofClient = refusalOfClient(snapshot, "producer", name, topic);
+            Optional<String> ofClient = rejectionOfClient(snapshot, "producer", name, topic);
             return ofClient.isPresent() ? ofClient : rejection();
         }
 
@@ -219,7 +219,7 @@ public final class Forms {
 
         /// The error for a new consumer, if any.
         public Optional<String> rejection(Snapshot snapshot) {
-            Optional<String> ofClient = refusalOfClient(snapshot, "consumer", name, topic);
+            Optional<String> ofClient = rejectionOfClient(snapshot, "consumer", name, topic);
             if (ofClient.isPresent()) {
                 return ofClient;
             }
@@ -263,7 +263,7 @@ public final class Forms {
         }
     }
 
-    private static Optional<String> refusalOfClient(
+    private static Optional<String> rejectionOfClient(
             Snapshot snapshot, String kind, String name, String topic) {
         Optional<String> ofName = Naming.rejectionOfClient(name);
         if (ofName.isPresent()) {

@@ -87,14 +87,14 @@ final class ActionButtons extends VBox {
             add(text, target, "", button -> action.run());
         }
 
-        /// @param refusal why the action is not possible now; empty when it is
-        void add(String text, Object target, String refusal, Fault fault) {
-            add(text, target, refusal, button -> actions.apply(fault));
+        /// @param rejection why the action is not possible now; empty when it is
+        void add(String text, Object target, String rejection, Fault fault) {
+            add(text, target, rejection, button -> actions.apply(fault));
         }
 
-        /// @param refusal why the action is not possible now; empty when it is
+        /// @param rejection why the action is not possible now; empty when it is
         /// @param action receives the button, to open a form below it
-        void add(String text, Object target, String refusal, Consumer<Node> action) {
+        void add(String text, Object target, String rejection, Consumer<Node> action) {
             if (made.isEmpty()) {
                 made.add(row);
             }
@@ -105,15 +105,15 @@ final class ActionButtons extends VBox {
             if (small) {
                 button.getStyleClass().add(PanelStyles.SMALL);
             }
-            wanted.add(say(text) + " " + target + refusal);
-            if (refusal.isEmpty()) {
+            wanted.add(say(text) + " " + target + rejection);
+            if (rejection.isEmpty()) {
                 row.getChildren().add(button);
             } else {
                 button.setDisable(true);
-                button.setAccessibleHelp(refusal);
+                button.setAccessibleHelp(rejection);
                 // A disabled button gets no mouse events, so the pane around it has the tooltip.
                 StackPane place = new StackPane(button);
-                Tooltip.install(place, new Tooltip(refusal));
+                Tooltip.install(place, new Tooltip(rejection));
                 row.getChildren().add(place);
             }
         }

@@ -31,7 +31,7 @@ final class AddForm extends VBox {
     private static final Duration PATIENCE = Duration.millis(400);
 
     private final GridPane fields = new GridPane();
-    private final Label refusal = new Label();
+    private final Label rejection = new Label();
     private final Label waiting = new Label();
     private final PauseTransition patience = new PauseTransition(PATIENCE);
     private final HBox foot = new HBox(6);
@@ -49,13 +49,13 @@ final class AddForm extends VBox {
         head.getStyleClass().add(Styles.STRONG);
         fields.setHgap(12);
         fields.setVgap(9);
-        refusal.getStyleClass().add(PanelStyles.REFUSAL);
-        refusal.setId(id + "-refusal");
-        refusal.setWrapText(true);
+        rejection.getStyleClass().add(PanelStyles.REJECTION);
+        rejection.setId(id + "-refusal");
+        rejection.setWrapText(true);
         // An error message must not change the form's width.
-        refusal.maxWidthProperty().bind(fields.widthProperty());
-        refusal.setMinHeight(Region.USE_PREF_SIZE);
-        refusal.managedProperty().bind(refusal.textProperty().isNotEmpty());
+        rejection.maxWidthProperty().bind(fields.widthProperty());
+        rejection.setMinHeight(Region.USE_PREF_SIZE);
+        rejection.managedProperty().bind(rejection.textProperty().isNotEmpty());
         submit = PanelParts.button(does);
         submit.setId(id + "-submit");
         submit.getStyleClass().add(Styles.PRIMARY);
@@ -65,7 +65,7 @@ final class AddForm extends VBox {
         waiting.getStyleClass().add(Styles.MUTED);
         waiting.setId(id + "-waiting");
         waiting.managedProperty().bind(waiting.textProperty().isNotEmpty());
-        getChildren().setAll(head, fields, refusal, waiting, foot);
+        getChildren().setAll(head, fields, rejection, waiting, foot);
     }
 
     /// Information above the button.
@@ -153,13 +153,13 @@ final class AddForm extends VBox {
         patience.stop();
         waiting.setText("");
         submit.setDisable(false);
-        refusal.setText(sentence);
+        rejection.setText(sentence);
     }
 
     private void offer(Button button, Supplier<Optional<String>> check, Runnable action) {
         button.setOnAction(event -> {
             Optional<String> wrong = check.get();
-            refusal.setText(wrong.orElse(""));
+            rejection.setText(wrong.orElse(""));
             if (wrong.isEmpty()) {
                 action.run();
             }

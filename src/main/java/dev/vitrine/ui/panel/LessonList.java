@@ -328,7 +328,7 @@ public final class LessonList extends VBox {
     private VBox details(Entry entry) {
         VBox details = new VBox(9);
         if (!entry.trouble().isEmpty()) {
-            Label trouble = PanelParts.text(entry.trouble(), PanelStyles.REFUSAL);
+            Label trouble = PanelParts.text(entry.trouble(), PanelStyles.REJECTION);
             trouble.setId("lesson-trouble");
             Button again = new Button(say(PanelText.READ_AGAIN));
             again.setId("start-" + entry.id());

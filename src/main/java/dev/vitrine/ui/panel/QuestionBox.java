@@ -65,15 +65,15 @@ final class QuestionBox extends VBox {
         answer.setId("give-answer");
         answer.setDisable(!asked.waits());
         VBox rows = new VBox(6, new HBox(8, number, answer));
-        Label refusal = PanelParts.text(model.say(PanelText.IN_DIGITS), PanelStyles.REFUSAL);
+        Label rejection = PanelParts.text(model.say(PanelText.IN_DIGITS), PanelStyles.REJECTION);
         Runnable give =
                 () -> {
                     String entered = number.getText().strip();
-                    rows.getChildren().remove(refusal);
+                    rows.getChildren().remove(rejection);
                     if (entered.matches(NUMBER)) {
                         answers.accept(Long.parseLong(entered));
                     } else {
-                        rows.getChildren().add(refusal);
+                        rows.getChildren().add(rejection);
                     }
                 };
         answer.setOnAction(event -> give.run());

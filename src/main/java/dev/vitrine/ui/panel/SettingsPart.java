@@ -43,7 +43,7 @@ final class SettingsPart extends VBox {
     private final Actions actions;
     private final TextField filter = new TextField();
     private final VBox rows = new VBox(6);
-    private final Label refusal = new Label();
+    private final Label rejection = new Label();
     private final Label more = new Label();
     private @Nullable Owner owner;
     private List<Setting> settings = List.of();
@@ -92,13 +92,13 @@ final class SettingsPart extends VBox {
         filter.setPromptText(say("Find a setting: retention …"));
         filter.setAccessibleText(say("Show only settings that contain this text"));
         filter.textProperty().subscribe(this::fill);
-        refusal.setId("settings-refusal");
-        refusal.setWrapText(true);
-        refusal.getStyleClass().add(PanelStyles.REFUSAL);
-        refusal.managedProperty().bind(refusal.textProperty().isNotEmpty());
+        rejection.setId("settings-refusal");
+        rejection.setWrapText(true);
+        rejection.getStyleClass().add(PanelStyles.REJECTION);
+        rejection.managedProperty().bind(rejection.textProperty().isNotEmpty());
         more.getStyleClass().add(Styles.MUTED);
         more.managedProperty().bind(more.textProperty().isNotEmpty());
-        getChildren().setAll(PanelParts.heading(say("settings")), filter, refusal, rows, more);
+        getChildren().setAll(PanelParts.heading(say("settings")), filter, rejection, rows, more);
     }
 
     /// Whose settings a subject has; null for none.
@@ -121,7 +121,7 @@ final class SettingsPart extends VBox {
         if (!Objects.equals(next, owner)) {
             owner = next;
             settings = List.of();
-            refusal.setText("");
+            rejection.setText("");
             filter.clear();
             fill();
             read();
@@ -139,7 +139,7 @@ final class SettingsPart extends VBox {
                     if (of.equals(owner)) {
                         settings = found == null ? List.of() : found;
                         if (failure != null) {
-                            refusal.setText(failure.getMessage());
+                            rejection.setText(failure.getMessage());
                         }
                         fill();
                     }
@@ -229,11 +229,11 @@ final class SettingsPart extends VBox {
                     if (of.equals(owner)) {
                         if (failure == null) {
                             if (mine == changes) {
-                                refusal.setText("");
+                                rejection.setText("");
                             }
                             read();
                         } else {
-                            refusal.setText(failure.getMessage());
+                            rejection.setText(failure.getMessage());
                             fill();
                         }
                     }

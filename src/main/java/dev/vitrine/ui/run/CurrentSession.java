@@ -57,11 +57,11 @@ public final class CurrentSession {
 
     /// The session if it accepts commands now. Otherwise shows the reason and returns null.
     public @Nullable Session ready() {
-        String refusal = rejection();
-        if (refusal.isEmpty()) {
+        String rejection = rejection();
+        if (rejection.isEmpty()) {
             return session;
         }
-        notifications.error(refusal);
+        notifications.error(rejection);
         return null;
     }
 
@@ -106,9 +106,9 @@ public final class CurrentSession {
     /// @return completes on the JavaFX thread; the message of a failure is a sentence
     public CompletableFuture<Session> attempt(Consumer<Session> action) {
         Session now = session;
-        String refusal = rejection();
-        if (now == null || !refusal.isEmpty()) {
-            return CompletableFuture.failedFuture(new CompletionException(refusal, null));
+        String rejection = rejection();
+        if (now == null || !rejection.isEmpty()) {
+            return CompletableFuture.failedFuture(new CompletionException(rejection, null));
         }
         return commands.ask(() -> {
             action.accept(now);

@@ -88,7 +88,7 @@ class ControllerApisTest {
 
     @ParameterizedTest(name = "{0} v{1}")
     @MethodSource("apis")
-    void isRefusedInEveryVersionWhenAnotherControls(ApiKeys api, int version) {
+    void isRejectedInEveryVersionWhenAnotherControls(ApiKeys api, int version) {
         ApiMessage request = request(api, version);
         cluster.controller.onInactive();
 

@@ -83,7 +83,7 @@ final class FetchApiTest {
     }
 
     @Test
-    void aRequestOutOfTurnIsRefusedAndChangesNothing() {
+    void aRequestOutOfTurnIsRejectedAndChangesNothing() {
         topics("a");
         int session = begin(at("a", 0));
         assertThat(errorOf(ask(incremental(session, 2))))
@@ -331,7 +331,7 @@ final class FetchApiTest {
     }
 
     @Test
-    void aSucceededFollowersProcessIsRefused() {
+    void aSucceededFollowersProcessIsRejected() {
         broker.topic("a", 1, 2);
         FetchRequestData young =
                 full(at("a", 0))
@@ -357,7 +357,7 @@ final class FetchApiTest {
     }
 
     @Test
-    void anIsolationLevelThatIsNoneIsRefusedAsAWhole() {
+    void anIsolationLevelThatIsNoneIsRejectedAsAWhole() {
         topics("a");
         FetchResponseData answer = ask(full(at("a", 0)).setIsolationLevel((byte) 2));
         assertThat(errorOf(answer)).isEqualTo(Errors.UNKNOWN_SERVER_ERROR);

@@ -46,7 +46,7 @@ final class FetchSessionsTest {
 
     @Test
     void makesRoomAsItsRulesSay() {
-        int refused = 0;
+        int rejected = 0;
         int evicted = 0;
         for (int step = 0; step < 20_000; step++) {
             nowMs += chance.nextInt(15);
@@ -60,7 +60,7 @@ final class FetchSessionsTest {
                     FetchSession begun = sessions.begin(privileged, true, entries(size));
                     assertThat(begun != null).as("step %d", step).isEqualTo(room);
                     if (begun == null) {
-                        refused++;
+                        rejected++;
                     } else {
                         model.add(new Known(begun, nowMs));
                     }
@@ -88,7 +88,7 @@ final class FetchSessionsTest {
                 assertThat(sessions.find(known.session.id())).isSameAs(known.session);
             }
         }
-        assertThat(refused).isGreaterThan(100);
+        assertThat(rejected).isGreaterThan(100);
         assertThat(evicted).isGreaterThan(100);
     }
 

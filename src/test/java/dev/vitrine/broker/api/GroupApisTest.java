@@ -335,7 +335,7 @@ final class GroupApisTest {
     }
 
     @Test
-    void partitionsThatDoNotExistAreRefusedAloneAndNamedFirst() {
+    void partitionsThatDoNotExistAreRejectedAloneAndNamedFirst() {
         OffsetCommitRequestData request =
                 new OffsetCommitRequestData()
                         .setGroupId("g")

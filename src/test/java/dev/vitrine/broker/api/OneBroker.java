@@ -74,7 +74,7 @@ final class OneBroker {
                 topic -> 1,
                 new IsrPort() {
                     @Override
-                    public void propose(Assignment current, List<Integer> isr, Runnable refused) {}
+                    public void propose(Assignment current, List<Integer> isr, Runnable rejected) {}
 
                     @Override
                     public boolean isEligible(int nodeId, long brokerEpoch) {

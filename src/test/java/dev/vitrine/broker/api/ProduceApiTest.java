@@ -75,7 +75,7 @@ final class ProduceApiTest {
     }
 
     @Test
-    void bytesThatBeginNoBatchRefuseTheWholeRequest() {
+    void bytesThatBeginNoBatchRejectTheWholeRequest() {
         ProduceResponseData answer = ask(request(to("a", records("x")), to("b", new byte[100])));
         assertThat(answer.responses())
                 .flatMap(topic -> topic.partitionResponses())
@@ -162,7 +162,7 @@ final class ProduceApiTest {
         "11, CONCURRENT_TRANSACTIONS, NOT_ENOUGH_REPLICAS",
         "11, NOT_COORDINATOR, NOT_ENOUGH_REPLICAS"
     })
-    void aBatchThatTheCoordinatorDoesNotConfirmIsRefused(int version, Errors said, Errors told) {
+    void aBatchThatTheCoordinatorDoesNotConfirmIsRejected(int version, Errors said, Errors told) {
         Asked<ProduceResponseData> asked = sendTransactional(version, 0);
         questions.removeFirst().accept(said);
         assertThat(errorOf(asked.answer())).isEqualTo(told.code());
@@ -424,10 +424,10 @@ final class ProduceApiTest {
         assertThat(only(ask(request(to("a", corrupt)))).logStartOffset()).isEqualTo(-1);
         byte[] offset = records("x");
         ByteBuffer.wrap(offset).putLong(0, 5);
-        PartitionProduceResponse refused = only(ask(request(to("a", offset))));
-        assertThat(refused.errorCode()).isEqualTo(Errors.INVALID_RECORD.code());
-        assertThat(refused.logStartOffset()).isZero();
-        assertThat(refused.errorMessage()).isNull();
+        PartitionProduceResponse rejected = only(ask(request(to("a", offset))));
+        assertThat(rejected.errorCode()).isEqualTo(Errors.INVALID_RECORD.code());
+        assertThat(rejected.logStartOffset()).isZero();
+        assertThat(rejected.errorMessage()).isNull();
     }
 
     @Test

@@ -120,7 +120,7 @@ final class StorageApisTest {
     }
 
     @Test
-    void whatCannotBeDeletedIsRefused() {
+    void whatCannotBeDeletedIsRejected() {
         broker.topic("orders", 1);
         broker.topic("elsewhere", 2, 1);
         broker.topic("__consumer_offsets", 1);

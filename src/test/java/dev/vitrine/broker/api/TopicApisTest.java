@@ -164,16 +164,16 @@ class TopicApisTest {
     @MethodSource("whatKafkaStumblesOver")
     void topicsWithoutANameMakeTheWholeRequestInvalid(
             int version, MetadataRequestTopic nameless, Errors error) {
-        MetadataResponseData refused =
+        MetadataResponseData rejected =
                 metadata(
                         version, List.of(nameless, new MetadataRequestTopic().setName("payments")));
 
-        assertThat(refused.topics())
+        assertThat(rejected.topics())
                 .extracting(MetadataResponseTopic::errorCode)
                 .containsExactly(error.code(), error.code());
-        assertThat(refused.brokers()).isEmpty();
-        assertThat(refused.clusterId()).isNull();
-        assertThat(refused.errorCode()).isEqualTo(version < 13 ? 0 : error.code());
+        assertThat(rejected.brokers()).isEmpty();
+        assertThat(rejected.clusterId()).isNull();
+        assertThat(rejected.errorCode()).isEqualTo(version < 13 ? 0 : error.code());
     }
 
     @Test
@@ -353,7 +353,7 @@ class TopicApisTest {
     }
 
     @Test
-    void aTopicThatIsNamedOverAndOverIsRefusedOnlySoOften() {
+    void aTopicThatIsNamedOverAndOverIsRejectedOnlySoOften() {
         String[] asked = new String[DuplicateNames.MAX + 1];
         Arrays.fill(asked, "orders");
         DescribeTopicPartitionsRequestData.Cursor nowhere =
@@ -398,11 +398,11 @@ class TopicApisTest {
         "3, UNSUPPORTED_ENDPOINT_TYPE"
     })
     void brokersDescribeBrokersOnly(byte type, Errors error) {
-        DescribeClusterResponseData refused =
+        DescribeClusterResponseData rejected =
                 describe(2, new DescribeClusterRequestData().setEndpointType(type));
 
-        assertThat(refused.errorCode()).isEqualTo(error.code());
-        assertThat(refused.clusterId()).isEmpty();
+        assertThat(rejected.errorCode()).isEqualTo(error.code());
+        assertThat(rejected.clusterId()).isEmpty();
     }
 
     @Test

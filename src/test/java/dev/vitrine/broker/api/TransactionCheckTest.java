@@ -63,7 +63,7 @@ final class TransactionCheckTest {
     /// The coordinator may have forgotten the transactional id.
     @ParameterizedTest
     @EnumSource(TransactionCheck.Client.class)
-    void theLogRefusesAnOldEpochWithoutAskingTheCoordinator(TransactionCheck.Client client) {
+    void theLogRejectsAnOldEpochWithoutAskingTheCoordinator(TransactionCheck.Client client) {
         abort(CLAIM.epoch() + 1);
         check(client);
         asked.forEach(done -> done.accept(Errors.INVALID_PRODUCER_ID_MAPPING));

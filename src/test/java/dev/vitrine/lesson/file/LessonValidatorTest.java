@@ -176,19 +176,19 @@ final class LessonValidatorTest {
         }
         List<Path> files = List.copyOf(texts.keySet());
 
-        long refused =
+        long rejected =
                 IntStream.range(0, DAMAGED_FILES)
                         .parallel()
                         .filter(seed -> {
                             Path file = files.get(seed % files.size());
-                            return isRefused(file, damaged(texts.get(file), new Random(seed)));
+                            return isRejected(file, damaged(texts.get(file), new Random(seed)));
                         })
                         .count();
 
-        assertThat(refused).isGreaterThan(DAMAGED_FILES / 2);
+        assertThat(rejected).isGreaterThan(DAMAGED_FILES / 2);
     }
 
-    private static boolean isRefused(Path file, String text) {
+    private static boolean isRejected(Path file, String text) {
         try {
             LessonValidator.read(file, text);
             return false;

@@ -100,7 +100,7 @@ final class CauseChainTest extends EventsByHand {
     }
 
     @Test
-    void refusedProduceGoesBackToTheInSyncSetAndNamesTheMinimum() {
+    void rejectedProduceGoesBackToTheInSyncSetAndNamesTheMinimum() {
         kill(3);
         partition(List.of(1, 2), 1, 0, new Reason.BrokerFenced(3));
         fence(3);

@@ -19,9 +19,9 @@ final class RetryingRequestTest {
     private final Deque<RuntimeException> answers = new ArrayDeque<>();
 
     private void ask() {
-        RuntimeException refusal = answers.poll();
-        if (refusal != null) {
-            throw refusal;
+        RuntimeException rejection = answers.poll();
+        if (rejection != null) {
+            throw rejection;
         }
     }
 

@@ -61,7 +61,7 @@ final class ClusterScriptTest {
         }
     }
 
-    private void assertRefused(Runnable telling, String because) {
+    private void assertRejected(Runnable telling, String because) {
         assertThatIllegalStateException()
                 .isThrownBy(telling::run)
                 .withMessageContaining("No cluster tells")
@@ -71,7 +71,7 @@ final class ClusterScriptTest {
     @Test
     void impossibleEventsAreEmittedOnlyWhenMarkedAsImpossible() {
         Event past = new Event.HighWatermarkMoved(1, script.nowMs(), "orders", 0, 20);
-        assertRefused(() -> script.emit(past), "its log ends at 12");
+        assertRejected(() -> script.emit(past), "its log ends at 12");
         assertThat(violated(script.snapshot())).isEmpty();
         script.impossible(past);
         assertThat(violated(script.snapshot())).contains("high-watermark");
@@ -79,17 +79,17 @@ final class ClusterScriptTest {
 
     @Test
     void aHighWatermarkIsWhereAllInSyncHaveCome() {
-        assertRefused(() -> script.high(1, "orders", 0, 11), "broker 2, in sync");
+        assertRejected(() -> script.high(1, "orders", 0, 11), "broker 2, in sync");
         script.partition("orders", 0, List.of(1), 1);
         script.high(1, "orders", 0, 12);
-        assertRefused(() -> script.high(1, "orders", 0, 11), "does not go back");
+        assertRejected(() -> script.high(1, "orders", 0, 11), "does not go back");
     }
 
     @Test
     void aLogGrowsAtItsEndAndAFollowersByWhatItsLeaderHas() {
-        assertRefused(() -> script.append(1, "orders", 0, 11, 14, 4), "its log ends at 12");
-        assertRefused(() -> script.append(1, "orders", 0, 12, 14, 3), "another epoch");
-        assertRefused(() -> script.append(2, "orders", 0, 10, 12, 4), "no such records");
+        assertRejected(() -> script.append(1, "orders", 0, 11, 14, 4), "its log ends at 12");
+        assertRejected(() -> script.append(1, "orders", 0, 12, 14, 3), "another epoch");
+        assertRejected(() -> script.append(2, "orders", 0, 10, 12, 4), "no such records");
         script.append(2, "orders", 0, 10, 11, 4);
         script.append(3, "orders", 0, 10, 11, 4);
         script.high(1, "orders", 0, 12);
@@ -100,14 +100,14 @@ final class ClusterScriptTest {
     @Test
     void nodeThatIsDownEmitsNothingAndFindsItsLogWhenItIsBack() {
         script.end(1, Event.Ending.KILLED);
-        assertRefused(() -> script.append(1, "orders", 0, 12, 12, 4), "the node is down");
+        assertRejected(() -> script.append(1, "orders", 0, 12, 12, 4), "the node is down");
         script.partition("orders", 0, List.of(2, 3), 2);
         assertThat(script.leaderEpoch("orders", 0)).isEqualTo(5);
         script.append(2, "orders", 0, 10, 15, 5);
         script.append(3, "orders", 0, 10, 15, 5);
         script.high(2, "orders", 0, 16);
         script.start(1);
-        assertRefused(
+        assertRejected(
                 () -> script.emit(new Event.LogTruncated(1, script.nowMs(), "orders", 0, 9, 12)),
                 "only after an unclean election");
         script.emit(new Event.LogTruncated(1, script.nowMs(), "orders", 0, 10, 12));
@@ -120,7 +120,7 @@ final class ClusterScriptTest {
     @Test
     void nobodyCommitsWhatHeCannotHaveRead() {
         script.commit("billing", ORDERS_0, 8);
-        assertRefused(() -> script.commit("billing", ORDERS_0, 11), "nobody can have read");
-        assertRefused(() -> script.commit("billing", ORDERS_0, 7), "nobody sought back");
+        assertRejected(() -> script.commit("billing", ORDERS_0, 11), "nobody can have read");
+        assertRejected(() -> script.commit("billing", ORDERS_0, 7), "nobody sought back");
     }
 }

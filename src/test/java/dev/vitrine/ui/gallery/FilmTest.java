@@ -245,7 +245,7 @@ final class FilmTest {
     }
 
     @Test
-    void tooLongASpanIsRefusedInASentence() {
+    void tooLongASpanIsRejectedInASentence() {
         FilmPlan minute = new FilmPlan(0, 59_900, 10, FilmKind.GIF, WIDTH, HEIGHT);
         assertThat(minute.pictures()).isEqualTo(FilmPlan.PICTURES_MAX);
         assertThat(minute.rejection()).isEmpty();

@@ -84,15 +84,15 @@ class TimelineViewTest {
     @Test
     void anArrowSelectsItsRequestAndSaysWhatBecameOfIt() {
         Drawing drawing = draw(exhibit("failover"));
-        DrawnElement refused =
+        DrawnElement rejected =
                 arrows(drawing).stream()
                         .filter(element -> element.tip().contains("NOT_LEADER_OR_FOLLOWER"))
                         .findFirst()
                         .orElseThrow();
-        assertThat(refused.state()).isEqualTo("ERROR");
-        assertThat(refused.tip()).contains("Produce v13 from checkout to broker 2");
-        long seq = Long.parseLong(refused.id().substring("arrow-".length()));
-        assertThat(refused.subject()).isEqualTo(new Subject.OfMessage(seq));
+        assertThat(rejected.state()).isEqualTo("ERROR");
+        assertThat(rejected.tip()).contains("Produce v13 from checkout to broker 2");
+        long seq = Long.parseLong(rejected.id().substring("arrow-".length()));
+        assertThat(rejected.subject()).isEqualTo(new Subject.OfMessage(seq));
         assertThat(arrows(drawing))
                 .extracting(DrawnElement::tip)
                 .anyMatch(tip -> tip.contains("connection lost"));

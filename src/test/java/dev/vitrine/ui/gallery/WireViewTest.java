@@ -99,8 +99,8 @@ class WireViewTest {
 
     @Test
     void anErrorHasItsNameAndATopicIdItsTopic() {
-        Exhibit refused = exhibit("refused");
-        Drawing drawing = Canned.draw(refused.source().get(), refused, 1_200, 420);
+        Exhibit rejected = exhibit("refused");
+        Drawing drawing = Canned.draw(rejected.source().get(), rejected, 1_200, 420);
         assertThat(Objects.requireNonNull(drawing.element("wire-head")).state()).isEqualTo("ERROR");
         assertThat(field(drawing, "errorCode 6").tip()).contains("NOT_LEADER_OR_FOLLOWER");
         assertThat(field(drawing, "topicId \"Hy49TFtqeYgBI0VniavN7w\"").tip()).contains("orders");

@@ -48,7 +48,7 @@ final class FormsTest {
     }
 
     @Test
-    void refusalsSayWhatIsWrong() {
+    void rejectionsSayWhatIsWrong() {
         assertThat(new Forms.Topic("or ders", 1, 1, 1).rejection(empty))
                 .hasValueSatisfying(text -> assertThat(text).contains("letters, digits, dots"));
         assertThat(new Forms.Topic("orders", 1, 1, 1).rejection(healthy))

@@ -91,7 +91,7 @@ final class SettingsPartTest {
     }
 
     @Test
-    void aRefusalStaysWhenWhatWasAskedBeforeIsDone() {
+    void aRejectionStaysWhenWhatWasAskedBeforeIsDone() {
         Fx.on(() -> {
             part.show(new Owner.Topic("orders"));
             enter(IN_SYNC, "1");

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 ///
 /// A leader whose old records were deleted may only have the last marker of a producer, and not its
 /// sequence.
-public final class SequenceRefusals {
+public final class SequenceRejections {
     private final ClusterView view;
     private final ClientPromises.Report report;
 
@@ -31,7 +31,7 @@ public final class SequenceRefusals {
     /// The rejections by leaders that were not replaced, by client and correlation id.
     private final Map<String, String> wrong = new TreeMap<>();
 
-    SequenceRefusals(ClusterView view, ClientPromises.Report report) {
+    SequenceRejections(ClusterView view, ClientPromises.Report report) {
         this.view = view;
         this.report = report;
     }
