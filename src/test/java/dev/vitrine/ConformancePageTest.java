@@ -104,6 +104,34 @@ class ConformancePageTest {
         page.append(
                 """
 
+                ## Differences that no script shows
+
+                - The broker that led a partition last, and was the last in sync, returns with a new, empty disk. It is
+                  elected as soon as it is alive, although `unclean.leader.election.enable` is false, and the other
+                  replicas truncate their logs to nothing. Kafka 4.4 does the same a moment later: there the broker
+                  first tells the controller in which directory its replicas are (KIP-858).
+                - A request that has the same entry more than 100 times in one list is rejected as malformed. Kafka's
+                  classes would need minutes to read it.
+                - An answer contains the same group or topics with unknown ids at most 500 times, and at most 250 000
+                  settings or producers. In Kafka only the memory limits it.
+                - The voters of a new cluster elect their first leader within a quarter of
+                  `controller.quorum.election.timeout.ms`, so that the cluster starts quickly. In Kafka they first wait
+                  for a leader, for this time or up to twice as long.
+                - With fewer than three brokers, `__consumer_offsets` and `__transaction_state` have a replica on each of
+                  them. Kafka cannot create these topics there unless `offsets.topic.replication.factor` and
+                  `transaction.state.log.replication.factor` are lower. Here a cluster of one broker works with the
+                  default settings.
+                - A log that retention has emptied keeps its producers over a restart, until they expire. Kafka forgets
+                  them, and then accepts an old epoch again. Here a fenced producer stays fenced.
+                - A producer can reach epoch 32767 after a change of `transaction.version`, or from the data folder of
+                  an older Vitrine. It can commit, and then gets the next producer id. Kafka lets it only abort.
+                - After a follower has truncated its log, its fetch session sends the high watermark again. In Kafka's
+                  code the session counts it as sent with the diverging answer, so the follower can stay behind it until
+                  the next record.
+                - A broker that has stopped cleanly may register again at once. Kafka rejects it with
+                  DUPLICATE_BROKER_REGISTRATION until its last session has ended, up to `broker.session.timeout.ms`. So
+                  nobody has to wait when a lesson restarts a broker.
+
                 ## Values that may differ
 
                 | value | in | what is compared | why |
@@ -167,37 +195,6 @@ class ConformancePageTest {
                 .forEach(
                         tool -> tool.path("runs").forEach(run -> ofTool(run).ifPresent(rows::add)));
         rows.forEach(cells -> row(page, cells.toArray(String[]::new)));
-        page.append(
-                """
-
-                ## Differences that no script shows
-
-                - The broker that led a partition last, and was the last in sync, returns with a new, empty disk. It is
-                  elected as soon as it is alive, although `unclean.leader.election.enable` is false, and the other
-                  replicas truncate their logs to nothing. Kafka 4.4 does the same a moment later: there the broker
-                  first tells the controller in which directory its replicas are (KIP-858).
-                - A request that has the same entry more than 100 times in one list is rejected as malformed. Kafka's
-                  classes would need minutes to read it.
-                - An answer contains the same group or topics with unknown ids at most 500 times, and at most 250 000
-                  settings or producers. In Kafka only the memory limits it.
-                - The voters of a new cluster elect their first leader within a quarter of
-                  `controller.quorum.election.timeout.ms`, so that the cluster starts quickly. In Kafka they first wait
-                  for a leader, for this time or up to twice as long.
-                - With fewer than three brokers, `__consumer_offsets` and `__transaction_state` have a replica on each of
-                  them. Kafka cannot create these topics there unless `offsets.topic.replication.factor` and
-                  `transaction.state.log.replication.factor` are lower. Here a cluster of one broker works with the
-                  default settings.
-                - A log that retention has emptied keeps its producers over a restart, until they expire. Kafka forgets
-                  them, and then accepts an old epoch again. Here a fenced producer stays fenced.
-                - A producer can reach epoch 32767 after a change of `transaction.version`, or from the data folder of
-                  an older Vitrine. It can commit, and then gets the next producer id. Kafka lets it only abort.
-                - After a follower has truncated its log, its fetch session sends the high watermark again. In Kafka's
-                  code the session counts it as sent with the diverging answer, so the follower can stay behind it until
-                  the next record.
-                - A broker that has stopped cleanly may register again at once. Kafka rejects it with
-                  DUPLICATE_BROKER_REGISTRATION until its last session has ended, up to `broker.session.timeout.ms`. So
-                  nobody has to wait when a lesson restarts a broker.
-                """);
         return page.toString();
     }
 
