@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 class DocsTest {
     private static final Path SOURCES = Path.of("src/main/java/dev/vitrine");
     private static final String ARCHIVE_README = "src/main/dist/README.md";
+    private static final String MANUAL = "src/docs/WINDOW.md";
     private static final int SMALL_PACKAGE_FILES_MAX = 20;
 
     @Test
@@ -39,6 +40,63 @@ class DocsTest {
         }
         assertThat(firstOfEachMatch("ARCHITECTURE.md", "(?m)^\\| `([a-z]+)` \\|"))
                 .containsExactlyInAnyOrderElementsOf(rooms);
+    }
+
+    @Test
+    void noPackageUsesAHigherLayerOfTheDiagram() throws IOException {
+        List<String> layers = firstOfEachMatch("ARCHITECTURE.md", "│ (.+)");
+        assertThat(String.join(" ", layers).split(" +"))
+                .containsExactlyInAnyOrderElementsOf(
+                        firstOfEachMatch("ARCHITECTURE.md", "(?m)^\\| `([a-z]+)` \\|"));
+        List<String> higher = new ArrayList<>();
+        for (String layer : layers) {
+            List<String> packages = List.of(layer.split(" +"));
+            for (String name : packages) {
+                for (String file : files(SOURCES.resolve(name), ".java")) {
+                    assertThat(firstOfEachMatch(file, "import (?:static )?dev\\.vitrine\\.(\\w+)"))
+                            .as("the imports of %s", file)
+                            .noneMatch(higher::contains);
+                }
+            }
+            higher.addAll(packages);
+        }
+    }
+
+    @Test
+    void manualHasASectionForEachView() throws IOException {
+        List<String> titles = new ArrayList<>();
+        for (String file : files(SOURCES.resolve("ui/view"), "View.java")) {
+            titles.addAll(firstOfEachMatch(file, "title\\(\\) \\{[^\"]*\"([^\"]+)"));
+        }
+        assertThat(titles).contains("Timeline", "Why?");
+        assertThat(firstOfEachMatch(MANUAL, "(?m)^### (.+)")).containsAll(titles);
+    }
+
+    @Test
+    void manualNamesTheKeysThatTheWindowLists() throws IOException {
+        Set<String> listed = new TreeSet<>();
+        for (String file : List.of("ui/panel/KeysSheet.java", "ui/lecture/LectureKeys.java")) {
+            firstOfEachMatch(SOURCES.resolve(file).toString(), "new Row\\([^\"]*\"([^\"]+)")
+                    .forEach(keys -> listed.addAll(List.of(keys.split(" {2}"))));
+        }
+        // The keys are the first column of their tables.
+        Set<String> named = new TreeSet<>();
+        firstOfEachMatch(MANUAL, "(?m)^\\| `(.+?)` \\|")
+                .forEach(keys -> named.addAll(List.of(keys.split("`, `"))));
+        assertThat(named).contains("Shift K").containsExactlyElementsOf(listed);
+    }
+
+    @Test
+    void manualShowsEachOfItsPictures() throws IOException {
+        assertThat(firstOfEachMatch(MANUAL, "\\(\\.\\./\\.\\./(assets/[^)]+)"))
+                .map(picture -> Path.of(picture).toString())
+                .containsExactlyInAnyOrderElementsOf(files(Path.of("assets/manual"), ".png"));
+    }
+
+    private static List<String> files(Path folder, String ending) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.map(Path::toString).filter(file -> file.endsWith(ending)).toList();
+        }
     }
 
     @Test
@@ -66,9 +124,8 @@ class DocsTest {
 
     @Test
     void filesInTheArchitecturePageExist() throws IOException {
-        for (String file :
-                firstOfEachMatch("ARCHITECTURE.md", "`((?:[a-z]+/)+[A-Za-z]+\\.java)`")) {
-            assertThat(SOURCES.resolve(file)).exists();
+        for (String name : firstOfEachMatch("ARCHITECTURE.md", "`((?:[a-z]+/)+[A-Z]\\w+)")) {
+            assertThat(SOURCES.resolve(name + ".java")).exists();
         }
     }
 

@@ -64,21 +64,34 @@ final class KeyMomentsTest {
     @ParameterizedTest
     @MethodSource("lessons")
     void looksAsItDid(String id) throws IOException {
-        Path run = RUNS.resolve(id + RecordingFile.SUFFIX);
-        Path texts = RUNS.resolve(id + ".moment.json");
-        Path file = (id.equals(WELCOME) ? SHIPPED.welcome() : SHIPPED.find(id)).orElseThrow();
-        Lesson lesson = SHIPPED.open(file);
         if ("write".equals(System.getProperty("moments"))) {
-            LessonRecorder.record(lesson, run, texts);
+            LessonRecorder.record(lesson(id), run(id), texts(id));
         }
-        assertThat(run).as("-Dmoments=write records it").exists();
-        LessonMoment moment = LessonMoment.read(texts);
-        try (Recording recording = RecordingFile.open(run)) {
+        assertThat(run(id)).as("-Dmoments=write records it").exists();
+        Golden.check("moment-" + id, picture(id));
+    }
+
+    private static Lesson lesson(String id) {
+        Path file = (id.equals(WELCOME) ? SHIPPED.welcome() : SHIPPED.find(id)).orElseThrow();
+        return SHIPPED.open(file);
+    }
+
+    private static Path run(String id) {
+        return RUNS.resolve(id + RecordingFile.SUFFIX);
+    }
+
+    private static Path texts(String id) {
+        return RUNS.resolve(id + ".moment.json");
+    }
+
+    /// Draws the key moment of a lesson from its stored run.
+    static Image picture(String id) throws IOException {
+        Lesson lesson = lesson(id);
+        LessonMoment moment = LessonMoment.read(texts(id));
+        try (Recording recording = RecordingFile.open(run(id))) {
             Snapshot snapshot = recording.at(recording.size());
             LedgerPage ledger = recording.ledgerAt(Long.MAX_VALUE);
-            Golden.check(
-                    "moment-" + id,
-                    Fx.on(() -> picture(lesson, moment, snapshot, ledger, recording.firstMs())));
+            return Fx.on(() -> picture(lesson, moment, snapshot, ledger, recording.firstMs()));
         }
     }
 

@@ -35,17 +35,18 @@ final class TimeBarGoldenTest {
 
     @Test
     void marksWhereRunsPart() throws IOException {
-        Image image =
-                Fx.on(() -> {
-                    VitrineWindow window =
-                            CannedWindow.of(1_280, 720, 100, false, WindowPreferences.Look.DARK);
-                    TimeBar bar = (TimeBar) window.scene().lookup("#time");
-                    bar.show(FORKED);
-                    CannedWindow.settle(window);
-                    Image picture = bar.snapshot(null, null);
-                    window.close();
-                    return picture;
-                });
-        Golden.check("time-bar-forked-dark", image);
+        Golden.check("time-bar-forked-dark", picture(WindowPreferences.Look.DARK));
+    }
+
+    static Image picture(WindowPreferences.Look look) {
+        return Fx.on(() -> {
+            VitrineWindow window = CannedWindow.of(1_280, 720, 100, false, look);
+            TimeBar bar = (TimeBar) window.scene().lookup("#time");
+            bar.show(FORKED);
+            CannedWindow.settle(window);
+            Image picture = bar.snapshot(null, null);
+            window.close();
+            return picture;
+        });
     }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 /// The whole window with a canned moment, and no cluster.
 class WindowGoldenTest {
     /// A window that nobody sees. Its toolkit lays it out and draws it all the same.
-    private static Image picture(
+    static Image picture(
             int width, int height, int percent, boolean projector, WindowPreferences.Look look) {
         return Fx.on(() -> {
             VitrineWindow window = CannedWindow.of(width, height, percent, projector, look);

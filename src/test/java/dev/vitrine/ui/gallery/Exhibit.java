@@ -3,8 +3,12 @@ package dev.vitrine.ui.gallery;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingSource;
+import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.ZoomLevel;
+import dev.vitrine.ui.theme.Theme;
+
+import javafx.scene.image.Image;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +59,11 @@ public record Exhibit(
     Exhibit in(double otherWidth, double otherHeight, String otherName, String otherWords) {
         return new Exhibit(
                 source, otherName, otherWords, snapshot, nowMs, selection, otherWidth, otherHeight);
+    }
+
+    /// Draws it. On the JavaFX thread.
+    public Image picture(Theme theme) {
+        return Picture.of(source.get(), snapshot, nowMs, selection, theme, width, height, 1);
     }
 
     /// `stage-healthy`

@@ -2,10 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.Golden;
-import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.theme.Theme;
-
-import javafx.scene.image.WritableImage;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,18 +75,6 @@ class ExhibitsGoldenTest {
         int dash = name.lastIndexOf('-');
         Theme theme = Theme.valueOf(name.substring(dash + 1).toUpperCase(Locale.ROOT));
 
-        Golden.check(name, Fx.on(() -> picture(Exhibits.named(name.substring(0, dash)), theme)));
-    }
-
-    private static WritableImage picture(Exhibit exhibit, Theme theme) {
-        return Picture.of(
-                exhibit.source().get(),
-                exhibit.snapshot(),
-                exhibit.nowMs(),
-                exhibit.selection(),
-                theme,
-                exhibit.width(),
-                exhibit.height(),
-                1);
+        Golden.check(name, Fx.on(() -> Exhibits.named(name.substring(0, dash)).picture(theme)));
     }
 }
