@@ -21,6 +21,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
 import dev.vitrine.live.RetriedFiles;
+import dev.vitrine.text.Message;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -212,8 +213,8 @@ final class ArchitectureTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> contractsNeedTheJdkOnly() {
-        return Stream.of("event", "frame", "env", "config", "fault")
+    Stream<DynamicTest> contractsNeedOnlyTheJdkAndMessage() {
+        return Stream.of("event", "frame", "env", "config", "fault", "text")
                 .map(room ->
                         rule(
                                 noClasses()
@@ -222,9 +223,15 @@ final class ArchitectureTest {
                                         .should()
                                         .dependOnClassesThat(
                                                 outside(
-                                                        "java..",
-                                                        "org.jspecify..",
-                                                        "dev.vitrine." + room + ".."))
+                                                                "java..",
+                                                                "org.jspecify..",
+                                                                "dev.vitrine." + room + "..")
+                                                        .and(
+                                                                DescribedPredicate.not(
+                                                                        JavaClass.Predicates
+                                                                                .equivalentTo(
+                                                                                        Message
+                                                                                                .class))))
                                         .because(
                                                 room
                                                         + " is a vocabulary that everybody shares,"

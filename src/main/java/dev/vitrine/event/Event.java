@@ -1,5 +1,7 @@
 package dev.vitrine.event;
 
+import dev.vitrine.text.Message;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -137,8 +139,12 @@ public sealed interface Event {
     /// A topic was to be created because a client asked about it, and the controller refused.
     /// Emitted once for each reason, however often clients ask.
     record TopicCreationFailed(int node, long atMs, String topic, Reason why) implements Event {
+        public Message message() {
+            return Message.of("topic %s cannot be created: %s", topic, ReasonText.message(why));
+        }
+
         public String text() {
-            return "topic " + topic + " cannot be created: " + ReasonText.of(why);
+            return message().toString();
         }
     }
 
@@ -377,20 +383,19 @@ public sealed interface Event {
             Reason why,
             boolean tail)
             implements Event {
+        public Message message() {
+            return Message.of(
+                    tail ? "%s-%s had a damaged end: %s" : "%s-%s was damaged: %s",
+                    topic,
+                    partition,
+                    Message.of(
+                            "%s bytes of %s from byte %s on are cut off, since %s; its log"
+                                    + " ends at offset %s",
+                            bytes, file, position, ReasonText.message(why), endOffset));
+        }
+
         public String text() {
-            return topic
-                    + "-"
-                    + partition
-                    + (tail ? " had a damaged end: " : " was damaged: ")
-                    + bytes
-                    + " bytes of "
-                    + file
-                    + " from byte "
-                    + position
-                    + " on are cut off, since "
-                    + ReasonText.of(why)
-                    + "; its log ends at offset "
-                    + endOffset;
+            return message().toString();
         }
     }
 

@@ -2,7 +2,9 @@ package dev.vitrine.event;
 
 import dev.vitrine.event.Reason.Damage;
 import dev.vitrine.event.Reason.MemberTask;
+import dev.vitrine.text.Message;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -13,123 +15,149 @@ public final class ReasonText {
     /// A plain sentence without a full stop, with the setting and its value where one decided.
     /// Empty when there is no reason.
     public static String of(Reason reason) {
+        return message(reason).toString();
+    }
+
+    /// The same sentence, for any language.
+    public static Message message(Reason reason) {
         String setting = setting(reason);
-        return setting.isEmpty() ? withoutSetting(reason) : withoutSetting(reason) + " " + setting;
+        Message words = withoutSetting(reason);
+        return setting.isEmpty() ? words : Message.of("%s %s", words, setting);
     }
 
     /// The sentence up to its setting, which is always at its end.
-    public static String withoutSetting(Reason reason) {
+    public static Message withoutSetting(Reason reason) {
         return switch (reason) {
-            case Reason.None _ -> "";
-            case Reason.Other(String text) -> text;
-            case Reason.Starting _ -> "it starts";
-            case Reason.Stopping _ -> "it stops";
+            case Reason.None _ -> Message.EMPTY;
+            case Reason.Other(String text) -> Message.plain(text);
+            case Reason.Starting _ -> Message.of("it starts");
+            case Reason.Stopping _ -> Message.of("it stops");
 
-            case Reason.BrokerSessionTimedOut _ -> "no heartbeat for";
-            case Reason.FencingRequested _ -> "it asked for it";
-            case Reason.BrokerFenced(int broker) -> "broker " + broker + " was fenced";
-            case Reason.BrokerUnfenced(int broker) -> "broker " + broker + " is alive";
-            case Reason.BrokerRemoved(int broker) -> "broker " + broker + " was unregistered";
-            case Reason.BrokerStopping(int broker) -> "broker " + broker + " is about to stop";
+            case Reason.BrokerSessionTimedOut _ -> Message.of("no heartbeat for");
+            case Reason.FencingRequested _ -> Message.of("it asked for it");
+            case Reason.BrokerFenced(int broker) -> Message.of("broker %s was fenced", broker);
+            case Reason.BrokerUnfenced(int broker) -> Message.of("broker %s is alive", broker);
+            case Reason.BrokerRemoved(int broker) ->
+                    Message.of("broker %s was unregistered", broker);
+            case Reason.BrokerStopping(int broker) ->
+                    Message.of("broker %s is about to stop", broker);
             case Reason.BrokerRestarted(int broker, boolean clean) ->
-                    "broker "
-                            + broker
-                            + " started again"
-                            + (clean ? "" : " after it had stopped uncleanly");
+                    Message.of(
+                            clean
+                                    ? "broker %s started again"
+                                    : "broker %s started again after it had stopped uncleanly",
+                            broker);
             case Reason.LeaderProposedIsr(List<Integer> behind, List<Integer> caughtUp) ->
                     proposed(behind, caughtUp);
-            case Reason.UncleanElectionAllowed _ -> "an unclean election is allowed:";
+            case Reason.UncleanElectionAllowed _ -> Message.of("an unclean election is allowed:");
             case Reason.ElectionRequested(boolean unclean) ->
                     unclean
-                            ? "an unclean election was asked for"
-                            : "a preferred election was asked for";
-            case Reason.LeadersBalanced _ -> "leaders are balanced:";
-            case Reason.MinIsrChanged _ -> "min.insync.replicas was changed";
+                            ? Message.of("an unclean election was asked for")
+                            : Message.of("a preferred election was asked for");
+            case Reason.LeadersBalanced _ -> Message.of("leaders are balanced:");
+            case Reason.MinIsrChanged _ -> Message.of("min.insync.replicas was changed");
             case Reason.ReassignmentStarted(List<Integer> brokers) ->
-                    "it moves to brokers " + ids(brokers);
-            case Reason.ReassignmentCancelled _ -> "its move was stopped";
+                    Message.of("it moves to brokers %s", ids(brokers));
+            case Reason.ReassignmentCancelled _ -> Message.of("its move was stopped");
             case Reason.PartitionsAdded(int partitions, int before) ->
-                    "partitions were added: " + partitions + ", before " + before;
+                    Message.of("partitions were added: %s, before %s", partitions, before);
             case Reason.LeaderElectedUncleanly(Reason cause, boolean allowedBySetting) ->
-                    of(cause) + ", and no replica in sync is alive" + (allowedBySetting ? ":" : "");
-            case Reason.EligibleLeaderElected(Reason cause) -> of(cause) + ", and it was eligible";
-            case Reason.TopicRejected(String _, String message) -> message;
+                    Message.of(
+                            allowedBySetting
+                                    ? "%s, and no replica in sync is alive:"
+                                    : "%s, and no replica in sync is alive",
+                            message(cause));
+            case Reason.EligibleLeaderElected(Reason cause) ->
+                    Message.of("%s, and it was eligible", message(cause));
+            case Reason.TopicRejected(String _, String message) -> Message.plain(message);
 
             case Reason.FollowerCaughtUp(int broker, long offset) ->
-                    "broker " + broker + " has caught up to offset " + offset;
+                    Message.of("broker %s has caught up to offset %s", broker, offset);
             case Reason.FollowersFellBehind(List<Integer> brokers, long _) ->
-                    (brokers.size() == 1 ? "broker " : "brokers ")
-                            + ids(brokers)
-                            + (brokers.size() == 1 ? " has" : " have")
-                            + " not caught up for";
+                    Message.of(
+                            brokers.size() == 1
+                                    ? "broker %s has not caught up for"
+                                    : "brokers %s have not caught up for",
+                            ids(brokers));
 
-            case Reason.LeaderResigned(int leader) -> "node " + leader + " gave up the lead";
+            case Reason.LeaderResigned(int leader) ->
+                    Message.of("node %s gave up the lead", leader);
             case Reason.FetchTimedOut(int leader, long _) ->
-                    "no answer from node " + leader + " for";
-            case Reason.ElectionTimedOut _ -> "no leader found for";
-            case Reason.ElectionNotWon _ -> "the last election was not won";
+                    Message.of("no answer from node %s for", leader);
+            case Reason.ElectionTimedOut _ -> Message.of("no leader found for");
+            case Reason.ElectionNotWon _ -> Message.of("the last election was not won");
             case Reason.PreVoteWon(List<Integer> granted) ->
-                    "a majority would vote for it: " + granted;
+                    Message.of("a majority would vote for it: %s", granted);
             case Reason.ElectionWon(List<Integer> granted, List<Integer> voters) ->
-                    "a majority voted for it: " + granted + " of " + voters;
-            case Reason.ElectionLost _ -> "no majority for it";
+                    Message.of("a majority voted for it: %s of %s", granted, voters);
+            case Reason.ElectionLost _ -> Message.of("no majority for it");
             case Reason.MajorityUnreachable(int majority, int voters, long _) ->
-                    "fewer than " + majority + " of " + voters + " voters fetched for 1.5 times";
+                    Message.of(
+                            "fewer than %s of %s voters fetched for 1.5 times", majority, voters);
             case Reason.LeaderFound(int leader, int epoch) ->
-                    "node " + leader + " leads epoch " + epoch;
-            case Reason.NewerEpochFound(int epoch) -> "it heard of epoch " + epoch;
+                    Message.of("node %s leads epoch %s", leader, epoch);
+            case Reason.NewerEpochFound(int epoch) -> Message.of("it heard of epoch %s", epoch);
 
             case Reason.SegmentBeforeLogStart(long start) ->
-                    "it ends before the log start offset " + start;
-            case Reason.LogTooLarge _ -> "the log is larger than";
-            case Reason.RecordsTooOld _ -> "its newest record is older than";
+                    Message.of("it ends before the log start offset %s", start);
+            case Reason.LogTooLarge _ -> Message.of("the log is larger than");
+            case Reason.RecordsTooOld _ -> Message.of("its newest record is older than");
             case Reason.LogDamaged(Damage damage, long found, long expected) ->
                     damaged(damage, found, expected);
 
-            case Reason.LeaderHasOtherRecords _ -> "its leader has other records from there on";
-            case Reason.TooFewInSync _ -> "fewer replicas are in sync than";
-            case Reason.BatchTooLarge _ -> "a batch is larger than";
+            case Reason.LeaderHasOtherRecords _ ->
+                    Message.of("its leader has other records from there on");
+            case Reason.TooFewInSync _ -> Message.of("fewer replicas are in sync than");
+            case Reason.BatchTooLarge _ -> Message.of("a batch is larger than");
 
-            case Reason.MemberSessionTimedOut _ -> "no heartbeat for";
+            case Reason.MemberSessionTimedOut _ -> Message.of("no heartbeat for");
             case Reason.RebalanceTimedOut(MemberTask task, long _) ->
                     switch (task) {
-                        case REVOKE_PARTITIONS -> "it did not give up its partitions for";
-                        case JOIN_AGAIN -> "it did not join again for";
-                        case FETCH_ASSIGNMENT -> "it did not fetch its assignment for";
+                        case REVOKE_PARTITIONS ->
+                                Message.of("it did not give up its partitions for");
+                        case JOIN_AGAIN -> Message.of("it did not join again for");
+                        case FETCH_ASSIGNMENT -> Message.of("it did not fetch its assignment for");
                     };
-            case Reason.GroupFull _ -> "the group is full:";
+            case Reason.GroupFull _ -> Message.of("the group is full:");
             case Reason.MemberRequested(String message) ->
-                    message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
-            case Reason.TopicGone _ -> "the topic was deleted";
+                    Message.plain(
+                            message.endsWith(".")
+                                    ? message.substring(0, message.length() - 1)
+                                    : message);
+            case Reason.TopicGone _ -> Message.of("the topic was deleted");
             case Reason.TopicAdded(int partitions) ->
-                    "the topic is new, with "
-                            + partitions
-                            + (partitions == 1 ? " partition" : " partitions");
-            case Reason.TopicRecreated _ -> "the topic was deleted and created again";
-            case Reason.RacksChanged _ -> "its replicas are in other racks";
-            case Reason.DeletionRequested _ -> "deleted by request";
-            case Reason.OffsetsExpired _ -> "not used for as long as offsets are kept";
-            case Reason.GroupEmpty _ -> "it has no members and no offsets";
-            case Reason.GroupNotStored _ -> "it could not be stored";
+                    Message.of(
+                            partitions == 1
+                                    ? "the topic is new, with %s partition"
+                                    : "the topic is new, with %s partitions",
+                            partitions);
+            case Reason.TopicRecreated _ -> Message.of("the topic was deleted and created again");
+            case Reason.RacksChanged _ -> Message.of("its replicas are in other racks");
+            case Reason.DeletionRequested _ -> Message.of("deleted by request");
+            case Reason.OffsetsExpired _ -> Message.of("not used for as long as offsets are kept");
+            case Reason.GroupEmpty _ -> Message.of("it has no members and no offsets");
+            case Reason.GroupNotStored _ -> Message.of("it could not be stored");
 
-            case Reason.TransactionTimedOut _ -> "it was open for longer than";
+            case Reason.TransactionTimedOut _ -> Message.of("it was open for longer than");
             case Reason.ProducerReplaced _ ->
-                    "a new producer with the same transactional.id started";
+                    Message.of("a new producer with the same transactional.id started");
 
-            case Reason.ApiNotServed(int apiKey) -> "API key " + apiKey + " is not served here";
+            case Reason.ApiNotServed(int apiKey) ->
+                    Message.of("API key %s is not served here", apiKey);
             case Reason.VersionNotServed(String api, int version) ->
-                    "version " + version + " of " + api + " is not served";
-            case Reason.FrameMalformed(String detail) -> detail;
+                    Message.of("version %s of %s is not served", version, api);
+            case Reason.FrameMalformed(String detail) -> Message.plain(detail);
             case Reason.FrameLengthInvalid(int bytes, int bytesMax) ->
-                    "a frame of "
-                            + bytes
-                            + " bytes"
-                            + (bytes < 0 ? "" : ", when " + bytesMax + " are allowed");
-            case Reason.AnswersUnread(int frames) -> frames + " frames to it wait unread";
+                    bytes < 0
+                            ? Message.of("a frame of %s bytes", bytes)
+                            : Message.of(
+                                    "a frame of %s bytes, when %s are allowed", bytes, bytesMax);
+            case Reason.AnswersUnread(int frames) ->
+                    Message.of("%s frames to it wait unread", frames);
             case Reason.MemoryExhausted(long bytes) ->
-                    "it uses the most memory, " + bytes + " bytes";
+                    Message.of("it uses the most memory, %s bytes", bytes);
             case Reason.ClientFailed(String exception, String detail) ->
-                    exception + (detail.isEmpty() ? "" : ": " + detail);
+                    Message.plain(exception + (detail.isEmpty() ? "" : ": " + detail));
         };
     }
 
@@ -207,36 +235,31 @@ public final class ReasonText {
         };
     }
 
-    private static String proposed(List<Integer> behind, List<Integer> caughtUp) {
-        String leave =
-                behind.stream()
-                        .map(id -> "broker " + id + " lags behind the leader")
-                        .collect(Collectors.joining(", "));
-        String join =
-                caughtUp.stream()
-                        .map(id -> "broker " + id + " has caught up")
-                        .collect(Collectors.joining(", "));
-        if (leave.isEmpty() && join.isEmpty()) {
-            return "its leader reordered it";
-        }
-        return leave + (leave.isEmpty() || join.isEmpty() ? "" : ", ") + join;
+    private static Message proposed(List<Integer> behind, List<Integer> caughtUp) {
+        List<Message> parts = new ArrayList<>();
+        behind.forEach(id -> parts.add(Message.of("broker %s lags behind the leader", id)));
+        caughtUp.forEach(id -> parts.add(Message.of("broker %s has caught up", id)));
+        return parts.isEmpty() ? Message.of("its leader reordered it") : Message.join(", ", parts);
     }
 
-    private static String damaged(Damage damage, long found, long expected) {
+    private static Message damaged(Damage damage, long found, long expected) {
         return switch (damage) {
-            case SEGMENT_GAP -> "it does not follow the end of the segment before";
-            case MAGIC -> "a batch has magic " + found;
-            case CHECKSUM -> "the checksum of a batch is wrong";
+            case SEGMENT_GAP -> Message.of("it does not follow the end of the segment before");
+            case MAGIC -> Message.of("a batch has magic %s", found);
+            case CHECKSUM -> Message.of("the checksum of a batch is wrong");
             case OFFSET ->
-                    "a batch begins at offset " + found + " where " + expected + " comes next";
-            case LAST_OFFSET -> "a batch ends at an offset that its segment cannot hold";
-            case EPOCH_ORDER -> "a batch of leader epoch " + found + " follows one of " + expected;
+                    Message.of("a batch begins at offset %s where %s comes next", found, expected);
+            case LAST_OFFSET ->
+                    Message.of("a batch ends at an offset that its segment cannot hold");
+            case EPOCH_ORDER ->
+                    Message.of("a batch of leader epoch %s follows one of %s", found, expected);
             case EPOCH_UNKNOWN ->
-                    "a batch has leader epoch "
-                            + found
-                            + ", which the checkpoint does not know there";
-            case TOO_SHORT -> "the last " + found + " bytes are too few for a batch";
-            case LENGTH -> "a batch claims " + found + " bytes where " + expected + " are left";
+                    Message.of(
+                            "a batch has leader epoch %s, which the checkpoint does not"
+                                    + " know there",
+                            found);
+            case TOO_SHORT -> Message.of("the last %s bytes are too few for a batch", found);
+            case LENGTH -> Message.of("a batch claims %s bytes where %s are left", found, expected);
         };
     }
 

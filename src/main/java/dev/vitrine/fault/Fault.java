@@ -4,6 +4,8 @@ import static dev.vitrine.fault.FaultDescription.happens;
 import static dev.vitrine.fault.FaultDescription.lasts;
 import static dev.vitrine.fault.FaultDescription.repairs;
 
+import dev.vitrine.text.Message;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
@@ -53,7 +55,7 @@ public sealed interface Fault {
     /// Its words, what people read about it, and what ends it.
     ///
     /// @param names what a node is called: `broker 2`
-    FaultDescription description(IntFunction<String> names);
+    FaultDescription description(IntFunction<Message> names);
 
     // ---- nodes ---------------------------------------------------------------------------------
 
@@ -61,14 +63,14 @@ public sealed interface Fault {
     /// the disk keeps only what was flushed.
     record Kill(int node, boolean powerLoss) implements OfProcess {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            String name = names.apply(node);
+        public FaultDescription description(IntFunction<Message> names) {
+            Message name = names.apply(node);
             return lasts(
                             powerLoss ? FaultVerb.POWER_LOSS : FaultVerb.KILL,
                             node,
-                            name + (powerLoss ? " loses power" : " is killed"),
+                            Message.of(powerLoss ? "%s loses power" : "%s is killed", name),
                             new Restart(node),
-                            name + " runs again")
+                            Message.of("%s runs again", name))
                     .withOwnEvent();
         }
     }
@@ -76,14 +78,14 @@ public sealed interface Fault {
     /// Shuts a node down cleanly.
     record Stop(int node) implements OfProcess {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            String name = names.apply(node);
+        public FaultDescription description(IntFunction<Message> names) {
+            Message name = names.apply(node);
             return lasts(
                             FaultVerb.STOP,
                             node,
-                            name + " is asked to stop",
+                            Message.of("%s is asked to stop", name),
                             new Restart(node),
-                            name + " runs again")
+                            Message.of("%s runs again", name))
                     .withOwnEvent();
         }
     }
@@ -91,8 +93,12 @@ public sealed interface Fault {
     /// Starts a node that is down, with its disk and its ports.
     record Restart(int node) implements OfProcess {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            return repairs(FaultVerb.RESTART, node, names.apply(node) + " is started again", "")
+        public FaultDescription description(IntFunction<Message> names) {
+            return repairs(
+                            FaultVerb.RESTART,
+                            node,
+                            Message.of("%s is started again", names.apply(node)),
+                            Message.EMPTY)
                     .withOwnEvent();
         }
     }
@@ -105,25 +111,26 @@ public sealed interface Fault {
         }
 
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             return happens(
                     FaultVerb.WIPE,
                     node,
-                    "the disk of " + names.apply(node) + " is wiped: nothing is left on it");
+                    Message.of(
+                            "the disk of %s is wiped: nothing is left on it", names.apply(node)));
         }
     }
 
     /// Suspends a node's process: its connections stay open, but it answers nothing.
     record Pause(int node) implements OfProcess {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            String name = names.apply(node);
+        public FaultDescription description(IntFunction<Message> names) {
+            Message name = names.apply(node);
             return lasts(
                             FaultVerb.PAUSE,
                             node,
-                            name + " is paused: it looks alive and answers nothing",
+                            Message.of("%s is paused: it looks alive and answers nothing", name),
                             new Resume(node),
-                            name + " goes on")
+                            Message.of("%s goes on", name))
                     .withOwnEvent();
         }
     }
@@ -131,9 +138,13 @@ public sealed interface Fault {
     /// Resumes a paused node. It notices that time has passed.
     record Resume(int node) implements OfProcess {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            String name = names.apply(node);
-            return repairs(FaultVerb.RESUME, node, name + " goes on", name + " is paused")
+        public FaultDescription description(IntFunction<Message> names) {
+            Message name = names.apply(node);
+            return repairs(
+                            FaultVerb.RESUME,
+                            node,
+                            Message.of("%s goes on", name),
+                            Message.of("%s is paused", name))
                     .withOwnEvent();
         }
     }
@@ -149,30 +160,37 @@ public sealed interface Fault {
         }
 
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             String operands = node + " " + ms;
-            String clock = "the clock of " + names.apply(node);
-            String undone = clock + " is as before";
+            Message clock = Message.of("the clock of %s", names.apply(node));
+            Message undone = Message.of("%s is as before", clock);
             return ms == 0
-                    ? repairs(FaultVerb.SKEW, operands, clock + " is right again", undone)
+                    ? repairs(
+                            FaultVerb.SKEW,
+                            operands,
+                            Message.of("%s is right again", clock),
+                            undone)
                     : lasts(
                             FaultVerb.SKEW,
                             operands,
-                            clock + " is " + duration(ms) + (ms > 0 ? " ahead" : " behind"),
+                            Message.of(
+                                    ms > 0 ? "%s is %s ahead" : "%s is %s behind",
+                                    clock,
+                                    duration(ms)),
                             new Skew(node, 0),
                             undone);
         }
 
         /// How far a clock is off, either way, to the millisecond: `250 ms`, `5 s`, `24 h`.
-        public static String duration(long skewMs) {
+        public static Message duration(long skewMs) {
             long ms = Math.abs(skewMs);
             if (ms % 3_600_000 == 0) {
-                return ms / 3_600_000 + " h";
+                return Message.of("%s h", ms / 3_600_000);
             }
             if (ms % 60_000 == 0) {
-                return ms / 60_000 + " min";
+                return Message.of("%s min", ms / 60_000);
             }
-            return ms % 1_000 == 0 ? ms / 1_000 + " s" : ms + " ms";
+            return ms % 1_000 == 0 ? Message.of("%s s", ms / 1_000) : Message.of("%s ms", ms);
         }
     }
 
@@ -188,16 +206,20 @@ public sealed interface Fault {
         }
 
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             String operands = node + " " + ms;
-            String disk = "the disk of " + names.apply(node);
-            String undone = disk + " is as before";
+            Message disk = Message.of("the disk of %s", names.apply(node));
+            Message undone = Message.of("%s is as before", disk);
             return ms == 0
-                    ? repairs(FaultVerb.SLOW_DISK, operands, disk + " is fast again", undone)
+                    ? repairs(
+                            FaultVerb.SLOW_DISK,
+                            operands,
+                            Message.of("%s is fast again", disk),
+                            undone)
                     : lasts(
                             FaultVerb.SLOW_DISK,
                             operands,
-                            disk + " is slow: a write takes " + ms + " ms",
+                            Message.of("%s is slow: a write takes %s ms", disk, ms),
                             new SlowDisk(node, 0),
                             undone);
         }
@@ -211,14 +233,14 @@ public sealed interface Fault {
         }
 
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            String disk = "the disk of " + names.apply(node);
+        public FaultDescription description(IntFunction<Message> names) {
+            Message disk = Message.of("the disk of %s", names.apply(node));
             return lasts(
                     FaultVerb.FULL_DISK,
                     node,
-                    disk + " is full",
+                    Message.of("%s is full", disk),
                     new MendDisk(node),
-                    disk + " has space");
+                    Message.of("%s has space", disk));
         }
     }
 
@@ -235,13 +257,13 @@ public sealed interface Fault {
         }
 
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            String disk = "the disk of " + names.apply(node);
+        public FaultDescription description(IntFunction<Message> names) {
+            Message disk = Message.of("the disk of %s", names.apply(node));
             return repairs(
                     FaultVerb.MEND_DISK,
                     node,
-                    disk + " is fast and has space again",
-                    disk + " is as before");
+                    Message.of("%s is fast and has space again", disk),
+                    Message.of("%s is as before", disk));
         }
     }
 
@@ -253,15 +275,14 @@ public sealed interface Fault {
         }
 
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             String log = topic + "-" + partition;
             return happens(
                     FaultVerb.CORRUPT,
                     node + " " + log,
-                    "the newest batch of "
-                            + log
-                            + " is damaged on the disk of "
-                            + names.apply(node));
+                    Message.of(
+                            "the newest batch of %s is damaged on the disk of %s",
+                            log, names.apply(node)));
         }
     }
 
@@ -273,15 +294,15 @@ public sealed interface Fault {
     /// read.
     record Cut(LinkEnd from, LinkEnd to, boolean oneWay) implements OfLinks {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            String one = from.description(names);
-            String other = to.description(names);
+        public FaultDescription description(IntFunction<Message> names) {
+            Message one = from.description(names);
+            Message other = to.description(names);
             return lasts(
                     oneWay ? FaultVerb.CUT_ONE_WAY : FaultVerb.CUT,
                     from.text() + " " + to.text(),
                     oneWay
-                            ? "nothing gets from " + one + " to " + other
-                            : "nothing passes between " + one + " and " + other,
+                            ? Message.of("nothing gets from %s to %s", one, other)
+                            : Message.of("nothing passes between %s and %s", one, other),
                     new Heal(from, to),
                     FaultDescription.LINKS_UNDONE);
         }
@@ -293,20 +314,23 @@ public sealed interface Fault {
     /// @param msMax the longest delay; each frame gets a random one between them. 0 ends the delay
     record Delay(Route route, int msMin, int msMax) implements OfLinks {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             String times = (msMin == msMax ? "" : msMin + "..") + msMax;
             String operands = route.link() + " " + times;
-            String frames = route.description(names);
+            Message frames = route.description(names);
             return msMax == 0
                     ? repairs(
                             FaultVerb.DELAY,
                             operands,
-                            frames + " is no longer delayed",
+                            Message.of("%s is no longer delayed", frames),
                             FaultDescription.LINKS_UNDONE)
                     : lasts(
                             FaultVerb.DELAY,
                             operands,
-                            frames + " is delayed by " + times.replace("..", " to ") + " ms",
+                            msMin == msMax
+                                    ? Message.of("%s is delayed by %s ms", frames, msMax)
+                                    : Message.of(
+                                            "%s is delayed by %s to %s ms", frames, msMin, msMax),
                             new Delay(route, 0, 0),
                             FaultDescription.LINKS_UNDONE);
         }
@@ -315,11 +339,11 @@ public sealed interface Fault {
     /// Loses frames, each with its connection: to both ends it looks like a connection that broke.
     record Drop(Route route) implements OfLinks {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             return lasts(
                     FaultVerb.DROP,
                     route.link(),
-                    route.description(names) + " is lost on its way",
+                    Message.of("%s is lost on its way", route.description(names)),
                     new Heal(route.from(), route.to()),
                     FaultDescription.LINKS_UNDONE);
         }
@@ -331,17 +355,15 @@ public sealed interface Fault {
         public static final Heal ALL = new Heal(LinkEnd.ANY, LinkEnd.ANY);
 
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             return repairs(
                     FaultVerb.HEAL,
                     isOfAll() ? "" : from.text() + " " + to.text(),
                     isOfAll()
-                            ? "all links work again"
-                            : "the link between "
-                                    + from.description(names)
-                                    + " and "
-                                    + to.description(names)
-                                    + " works again",
+                            ? Message.of("all links work again")
+                            : Message.of(
+                                    "the link between %s and %s works again",
+                                    from.description(names), to.description(names)),
                     FaultDescription.LINKS_UNDONE);
         }
 
@@ -354,11 +376,11 @@ public sealed interface Fault {
     /// [Release]. The responses to requests that a node already has are held too.
     record Hold(Route route) implements OfLinks {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             return lasts(
                     FaultVerb.HOLD,
                     route.link(),
-                    route.description(names) + " is held",
+                    Message.of("%s is held", route.description(names)),
                     new Release(route),
                     FaultDescription.LINKS_UNDONE);
         }
@@ -368,13 +390,13 @@ public sealed interface Fault {
     /// holds; otherwise a hold that also affects other routes stays.
     record Release(Route route) implements OfLinks {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             return repairs(
                     FaultVerb.RELEASE,
                     route.text(),
                     route.equals(Route.ALL)
-                            ? "nothing is held any more"
-                            : route.description(names) + " is no longer held",
+                            ? Message.of("nothing is held any more")
+                            : Message.of("%s is no longer held", route.description(names)),
                     FaultDescription.LINKS_UNDONE);
         }
     }
@@ -384,16 +406,23 @@ public sealed interface Fault {
     /// Delivers the first frame that is held on a route. The others stay.
     record Deliver(Route route) implements OfFrame {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            return repairs(FaultVerb.DELIVER, route.text(), "the user delivers a held frame", "");
+        public FaultDescription description(IntFunction<Message> names) {
+            return repairs(
+                    FaultVerb.DELIVER,
+                    route.text(),
+                    Message.of("the user delivers a held frame"),
+                    Message.EMPTY);
         }
     }
 
     /// Drops the first frame that is held on a route, and its connection.
     record Swallow(Route route) implements OfFrame {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            return happens(FaultVerb.SWALLOW, route.text(), "the user drops a held frame")
+        public FaultDescription description(IntFunction<Message> names) {
+            return happens(
+                            FaultVerb.SWALLOW,
+                            route.text(),
+                            Message.of("the user drops a held frame"))
                     .withOwnEvent();
         }
     }
@@ -401,16 +430,23 @@ public sealed interface Fault {
     /// Delivers the frame with this number. It must be the first on its connection.
     record DeliverFrame(long frame) implements OfFrame {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            return repairs(FaultVerb.DELIVER, "#" + frame, "the user delivers frame #" + frame, "");
+        public FaultDescription description(IntFunction<Message> names) {
+            return repairs(
+                    FaultVerb.DELIVER,
+                    "#" + frame,
+                    Message.of("the user delivers frame #%s", frame),
+                    Message.EMPTY);
         }
     }
 
     /// Drops the frame with this number, and its connection.
     record SwallowFrame(long frame) implements OfFrame {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
-            return happens(FaultVerb.SWALLOW, "#" + frame, "the user drops frame #" + frame)
+        public FaultDescription description(IntFunction<Message> names) {
+            return happens(
+                            FaultVerb.SWALLOW,
+                            "#" + frame,
+                            Message.of("the user drops frame #%s", frame))
                     .withOwnEvent();
         }
     }
@@ -418,11 +454,11 @@ public sealed interface Fault {
     /// Delivers the frame with this number after a delay.
     record DelayFrame(long frame, int ms) implements OfFrame {
         @Override
-        public FaultDescription description(IntFunction<String> names) {
+        public FaultDescription description(IntFunction<Message> names) {
             return happens(
                     FaultVerb.DELAY,
                     "#" + frame + " " + ms,
-                    "the user delays frame #" + frame + " by " + ms + " ms");
+                    Message.of("the user delays frame #%s by %s ms", frame, ms));
         }
     }
 
@@ -430,12 +466,12 @@ public sealed interface Fault {
 
     /// The fault as lessons and `serve` write it: `slow-disk 2 50`.
     default String text() {
-        return description(String::valueOf).text();
+        return description(_ -> Message.EMPTY).text();
     }
 
     /// The repair that ends it. Null for a repair, and for a fault that does not last.
     default @Nullable Fault end() {
-        return description(String::valueOf).end();
+        return description(_ -> Message.EMPTY).end();
     }
 
     /// Reads a fault as lessons and `serve` write it. Each [FaultVerb] has an example. Other forms:

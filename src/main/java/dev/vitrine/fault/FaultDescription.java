@@ -1,5 +1,7 @@
 package dev.vitrine.fault;
 
+import dev.vitrine.text.Message;
+
 import org.jspecify.annotations.Nullable;
 
 /// What a [Fault] is called, what people read about it, and what ends it.
@@ -14,29 +16,30 @@ import org.jspecify.annotations.Nullable;
 ///   shows instead of the sentence
 public record FaultDescription(
         String text,
-        String sentence,
+        Message sentence,
         boolean isRepair,
         @Nullable Fault end,
-        String undone,
+        Message undone,
         boolean hasOwnEvent) {
-    static final String LINKS_UNDONE = "the network faults are as before";
+    static final Message LINKS_UNDONE = Message.of("the network faults are as before");
 
     /// A fault that lasts until another one ends it.
     static FaultDescription lasts(
-            FaultVerb verb, Object operands, String sentence, Fault end, String undone) {
+            FaultVerb verb, Object operands, Message sentence, Fault end, Message undone) {
         return new FaultDescription(verb.text(operands), sentence, false, end, undone, false);
     }
 
     /// A fault that happens once and cannot be undone.
-    static FaultDescription happens(FaultVerb verb, Object operands, String sentence) {
-        return new FaultDescription(verb.text(operands), sentence, false, null, "", false);
+    static FaultDescription happens(FaultVerb verb, Object operands, Message sentence) {
+        return new FaultDescription(
+                verb.text(operands), sentence, false, null, Message.EMPTY, false);
     }
 
     /// A repair.
     ///
     /// @param undone empty when it cannot be undone
     static FaultDescription repairs(
-            FaultVerb verb, Object operands, String sentence, String undone) {
+            FaultVerb verb, Object operands, Message sentence, Message undone) {
         return new FaultDescription(verb.text(operands), sentence, true, null, undone, false);
     }
 

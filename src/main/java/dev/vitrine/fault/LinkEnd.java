@@ -1,5 +1,7 @@
 package dev.vitrine.fault;
 
+import dev.vitrine.text.Message;
+
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
@@ -80,11 +82,11 @@ public record LinkEnd(int node, String client) {
     }
 
     /// What people read: `broker 2`, `clients`, `checkout`.
-    String description(IntFunction<String> names) {
+    Message description(IntFunction<Message> names) {
         if (equals(ANY)) {
-            return "anyone";
+            return Message.of("anyone");
         }
-        return isClient() ? text() : names.apply(node);
+        return isClient() ? Message.plain(text()) : names.apply(node);
     }
 
     /// As lessons write it.

@@ -1,5 +1,9 @@
 package dev.vitrine.fault;
 
+import dev.vitrine.text.Message;
+
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntFunction;
 
 /// The frames from one end to another, of one API or of all.
@@ -64,11 +68,22 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
     }
 
     /// What people read about its frames: `FETCH from broker 2 to broker 1`, `every request`.
-    String description(IntFunction<String> names) {
-        return (api.isEmpty() ? "every request" : api)
-                + (from.equals(LinkEnd.ANY) ? "" : " from " + from.description(names))
-                + (to.equals(LinkEnd.ANY) ? "" : " to " + to.description(names))
-                + (toController ? ", at its controller listener," : "");
+    Message description(IntFunction<Message> names) {
+        List<Object> values = new ArrayList<>();
+        if (!api.isEmpty()) {
+            values.add(api);
+        }
+        for (LinkEnd end : List.of(from, to)) {
+            if (!end.equals(LinkEnd.ANY)) {
+                values.add(end.description(names));
+            }
+        }
+        return Message.of(
+                (api.isEmpty() ? "every request" : "%s")
+                        + (from.equals(LinkEnd.ANY) ? "" : " from %s")
+                        + (to.equals(LinkEnd.ANY) ? "" : " to %s")
+                        + (toController ? ", at its controller listener," : ""),
+                values.toArray());
     }
 
     /// As [#text], but with both ends for [#ALL] too.

@@ -21,6 +21,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.projection.snapshot.TransactionsFold;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +117,7 @@ public final class Projector implements Copyable {
                             e.atMs(),
                             e.tail() ? Severity.WARNING : Severity.BAD,
                             new Subject.OfNode(e.node()),
-                            nodes.text(e.node()) + ": " + e.text());
+                            Message.of("%s: %s", nodes.text(e.node()), e.message()));
             case Event.LogTruncated e -> topics.truncated(e);
             case Event.FollowerAdvanced e -> {}
             case Event.IsrProposed e -> topics.isrProposed(e);
@@ -168,10 +169,12 @@ public final class Projector implements Copyable {
                             e.atMs(),
                             Severity.WARNING,
                             new Subject.OfNode(e.node()),
-                            (FaultText.isByHand(e.why()) ? "the user" : "a fault of this link")
-                                    + " dropped "
-                                    + traffic.text(e.frame())
-                                    + ", and its connection with it");
+                            Message.of(
+                                    FaultText.isByHand(e.why())
+                                            ? "the user dropped %s, and its connection with it"
+                                            : "a fault of this link dropped %s, and its connection"
+                                                    + " with it",
+                                    traffic.text(e.frame())));
                 }
                 traffic.movedOn(e);
             }
@@ -180,9 +183,9 @@ public final class Projector implements Copyable {
                             e.atMs(),
                             Severity.WARNING,
                             new Subject.OfNode(e.node()),
-                            nodes.text(e.node())
-                                    + " closed a connection: "
-                                    + ReasonText.of(e.why()));
+                            Message.of(
+                                    "%s closed a connection: %s",
+                                    nodes.text(e.node()), ReasonText.message(e.why())));
             case Event.ClientStarted e -> {
                 clients.started(e);
                 clientMetadata.started(e);

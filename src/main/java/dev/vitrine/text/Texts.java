@@ -34,14 +34,14 @@ public final class Texts {
             Locale locale,
             char decimalPoint,
             Map<String, String> translations,
-            Sentences sentences,
+            Map<String, String> sentences,
             Map<String, String> said) {
         Language(Locale locale, Map<String, String> translations, Map<String, String> sentences) {
             this(
                     locale,
                     DecimalFormatSymbols.getInstance(locale).getDecimalSeparator(),
                     translations,
-                    new Sentences(sentences),
+                    sentences,
                     new ConcurrentHashMap<>());
         }
 
@@ -69,10 +69,11 @@ public final class Texts {
         return text;
     }
 
-    /// Translates a sentence that was put together in English, such as one of a snapshot or a
-    /// recording. The file `sentences.json` of a language has their translations.
-    public static String sentence(String english) {
-        return language.sentences().translate(english);
+    /// A sentence about events in the language of the window. The file `sentences.json` of a
+    /// language has the translations of the templates.
+    public static String sentence(Message message) {
+        Map<String, String> sentences = language.sentences();
+        return message.in(template -> sentences.getOrDefault(template, template));
     }
 
     public static Locale locale() {

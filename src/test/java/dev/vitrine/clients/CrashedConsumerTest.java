@@ -94,7 +94,7 @@ class CrashedConsumerTest {
                 kafka.until(name + " is missed", now -> members(now, name) == 0).group(name);
         assertThat(committed(Objects.requireNonNull(after))).isEqualTo(committed);
         MemberPast member = after.past().members().getLast();
-        assertThat(member.why())
+        assertThat(member.why().toString())
                 .startsWith("no heartbeat for ")
                 .endsWith("session.timeout.ms = 4000");
     }
@@ -108,7 +108,7 @@ class CrashedConsumerTest {
         GroupView after =
                 kafka.until("it is out", now -> members(now, "polite") == 0).group("polite");
         assertThat(committed(Objects.requireNonNull(after))).isEqualTo(DONE);
-        assertThat(after.past().members().getLast().why()).doesNotContain("heartbeat");
+        assertThat(after.past().members().getLast().why().toString()).doesNotContain("heartbeat");
     }
 
     private static int members(Snapshot now, String group) {

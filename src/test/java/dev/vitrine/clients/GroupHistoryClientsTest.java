@@ -274,7 +274,8 @@ class GroupHistoryClientsTest {
         GroupView after = Objects.requireNonNull(kafka.now().group("static"));
         assertThat(after.generation()).isEqualTo(before.generation());
         assertThat(after.past().rebalances()).isEqualTo(before.past().rebalances());
-        assertThat(after.past().members().getFirst().why()).isEqualTo("its instance one came back");
+        assertThat(after.past().members().getFirst().why().toString())
+                .isEqualTo("its instance one came back");
         assertThat(after.past().members().getLast().isHere()).isTrue();
         workload.stop("static-1");
     }

@@ -418,7 +418,8 @@ class TimeAndFaultsTest {
                             now ->
                                     activity(now).stream().anyMatch(TimeAndFaultsTest::isGivenUp)
                                             && !now.client("outsider").isHere());
-            assertThat(still.client("outsider").gone()).isEqualTo("gave up in the pause");
+            assertThat(still.client("outsider").gone().toString())
+                    .isEqualTo("gave up in the pause");
             kafka.cluster.clock().resume();
             // What it had sent is taken now, and does not bring it back.
             Snapshot after =

@@ -291,7 +291,7 @@ class ProjectorTest {
                 new Event.TimeChanged(Event.OUTSIDE, now, true, 1),
                 new Event.ClientHungUp(1, now, 7, "kcat", true));
         ClientView kcat = Objects.requireNonNull(projector.snapshot().client("kcat"));
-        assertThat(kcat.gone()).isEqualTo("gave up in the pause");
+        assertThat(kcat.gone().toString()).isEqualTo("gave up in the pause");
 
         emit(
                 new Event.TimeChanged(Event.OUTSIDE, now, false, 1),
@@ -320,7 +320,10 @@ class ProjectorTest {
                 new Event.ClientStopped(Event.OUTSIDE, now, "checkout", Reason.NONE));
         assertThat(projector.snapshot().activity())
                 .noneMatch(told -> told.text().contains("gave up"));
-        assertThat(Objects.requireNonNull(projector.snapshot().client("checkout")).gone())
+        assertThat(
+                        Objects.requireNonNull(projector.snapshot().client("checkout"))
+                                .gone()
+                                .toString())
                 .isEmpty();
     }
 

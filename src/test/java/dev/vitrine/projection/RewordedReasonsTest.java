@@ -7,6 +7,7 @@ import dev.vitrine.event.Event.QuorumRole;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
 import dev.vitrine.projection.snapshot.ClusterChange;
+import dev.vitrine.text.Message;
 
 import org.junit.jupiter.api.Test;
 
@@ -14,11 +15,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeModel;
+import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Any reason can be reworded without a change to what explains what.
@@ -76,20 +81,35 @@ final class RewordedReasonsTest {
 
         private static byte[] reworded(byte[] bytes) {
             ClassFile file = ClassFile.of();
+            ClassDesc message = ClassDesc.of(Message.class.getName());
+            MethodTypeDesc plain = MethodTypeDesc.of(message, ConstantDescs.CD_String);
+            byte[] strings =
+                    file.transformClass(
+                            file.parse(bytes),
+                            replacing(
+                                    ConstantDescs.CD_String,
+                                    code -> code.loadConstant(REWORDED).areturn()));
             return file.transformClass(
-                    file.parse(bytes),
-                    ClassTransform.transformingMethods(
-                            method ->
-                                    method.methodTypeSymbol()
-                                            .returnType()
-                                            .equals(ConstantDescs.CD_String),
-                            (method, element) -> {
-                                if (element instanceof CodeModel) {
-                                    method.withCode(code -> code.loadConstant(REWORDED).areturn());
-                                } else {
-                                    method.with(element);
-                                }
-                            }));
+                    file.parse(strings),
+                    replacing(
+                            message,
+                            code ->
+                                    code.loadConstant(REWORDED)
+                                            .invokestatic(message, "plain", plain)
+                                            .areturn()));
+        }
+
+        /// Gives another body to each method that returns the type.
+        private static ClassTransform replacing(ClassDesc returned, Consumer<CodeBuilder> body) {
+            return ClassTransform.transformingMethods(
+                    method -> method.methodTypeSymbol().returnType().equals(returned),
+                    (method, element) -> {
+                        if (element instanceof CodeModel) {
+                            method.withCode(body);
+                        } else {
+                            method.with(element);
+                        }
+                    });
         }
     }
 

@@ -65,20 +65,21 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
 
     /// The texts in all Java files of a folder.
     static SourceTexts in(Path folder) throws IOException {
+        return read(sources(folder), TRANSLATING);
+    }
+
+    /// The same, with the templates of messages as the translatable texts.
+    static SourceTexts templatesIn(Path folder) throws IOException {
+        return read(sources(folder), Set.of("Message.of"));
+    }
+
+    private static List<Path> sources(Path folder) throws IOException {
         try (Stream<Path> found = Files.walk(folder)) {
-            return read(
-                    found.filter(file -> file.toString().endsWith(".java")).sorted().toList(),
-                    false);
+            return found.filter(file -> file.toString().endsWith(".java")).sorted().toList();
         }
     }
 
-    /// The sentences that a file puts together from texts and values, with `%s` for each value:
-    /// `"broker " + id + (late ? " is late" : "")` has `broker %s is late` and `broker %s`.
-    static SourceTexts sentencesIn(Path file) throws IOException {
-        return read(List.of(file), true);
-    }
-
-    private static SourceTexts read(List<Path> files, boolean sentences) throws IOException {
+    private static SourceTexts read(List<Path> files, Set<String> translating) throws IOException {
         SourceTexts texts = new SourceTexts(new LinkedHashMap<>(), new ArrayList<>());
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
@@ -92,7 +93,7 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
                                     null,
                                     manager.getJavaFileObjectsFromPaths(files));
             for (CompilationUnitTree file : task.parse()) {
-                texts.new Reader(file, Trees.instance(task), sentences).scan(file, null);
+                texts.new Reader(file, Trees.instance(task), translating).scan(file, null);
             }
         }
         return texts;
@@ -105,12 +106,13 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
         /// Whether the texts that are read go to an [#UNSEEN] call.
         private boolean isUnseen;
 
-        private final boolean sentences;
+        /// The methods whose first value is translated.
+        private final Set<String> translating;
 
-        Reader(CompilationUnitTree file, Trees trees, boolean sentences) {
+        Reader(CompilationUnitTree file, Trees trees, Set<String> translating) {
             this.file = file;
             this.trees = trees;
-            this.sentences = sentences;
+            this.translating = translating;
         }
 
         private String place(Tree tree) {
@@ -124,7 +126,7 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
         public Void visitMethodInvocation(MethodInvocationTree call, Void unused) {
             String method = call.getMethodSelect().toString();
             List<? extends ExpressionTree> values = call.getArguments();
-            if (TRANSLATING.contains(method) && !values.isEmpty()) {
+            if (translating.contains(method) && !values.isEmpty()) {
                 for (String text : choices(values.getFirst())) {
                     if (WORD.matcher(text).find()) {
                         translatable.putIfAbsent(text, place(call));
@@ -149,45 +151,11 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
         }
 
         @Override
-        public Void visitBinary(BinaryTree sum, Void unused) {
-            if (!sentences || isUnseen || sum.getKind() != Tree.Kind.PLUS) {
-                return super.visitBinary(sum, null);
-            }
-            for (String form : forms(sum)) {
-                String text = form.replace(VALUE, "%s");
-                if (WORD.matcher(text).find()) {
-                    translatable.putIfAbsent(text, place(sum));
-                }
-            }
-            values(sum);
-            return null;
-        }
-
-        /// Reads what is inside the values of a sentence.
-        private void values(ExpressionTree part) {
-            switch (part) {
-                case BinaryTree sum when sum.getKind() == Tree.Kind.PLUS -> {
-                    values(sum.getLeftOperand());
-                    values(sum.getRightOperand());
-                }
-                case ParenthesizedTree inner -> values(inner.getExpression());
-                case ConditionalExpressionTree choice -> {
-                    values(choice.getTrueExpression());
-                    values(choice.getFalseExpression());
-                }
-                case LiteralTree _ -> {}
-                default -> scan(part, null);
-            }
-        }
-
-        @Override
         public Void visitLiteral(LiteralTree literal, Void unused) {
             if (!isUnseen
                     && literal.getValue() instanceof String text
                     && PROSE.matcher(text).matches()) {
-                if (sentences) {
-                    translatable.putIfAbsent(text, place(literal));
-                }
+
                 bare.add(place(literal) + ": " + text);
             }
             return null;
@@ -200,7 +168,9 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
 
         @Override
         public Void visitNewClass(NewClassTree made, Void unused) {
-            if (NAMED.contains(made.getIdentifier().toString()) && !made.getArguments().isEmpty()) {
+            if (translating.equals(TRANSLATING)
+                    && NAMED.contains(made.getIdentifier().toString())
+                    && !made.getArguments().isEmpty()) {
                 for (String text : choices(made.getArguments().getFirst())) {
                     translatable.putIfAbsent(text, place(made));
                 }

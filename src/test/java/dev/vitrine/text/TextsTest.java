@@ -47,10 +47,6 @@ final class TextsTest {
     /// Names in recordings and lessons, which are compared but not shown.
     private static final Set<String> NAMES = Set.of("Produce", "first steps", " rec/s", "Vitrine");
 
-    /// Names of settings and metrics, which stay English.
-    private static final Pattern NAME =
-            Pattern.compile("[a-z.]+ = |kafka\\.|TotalTimeMs|records-lag-max|.*%s->%s");
-
     /// A text in an FXML file.
     private static final Pattern PAGE_TEXT = Pattern.compile("[tT]ext=\"%([^\"]+)\"");
 
@@ -101,22 +97,13 @@ final class TextsTest {
     @Test
     void fileListsEverySentenceWithItsClass() throws IOException {
         Map<String, String> sentences = new LinkedHashMap<>();
-        for (String name : List.of("event/ReasonText", "fault/Fault", "fault/Route")) {
-            add(sentences, SourceTexts.sentencesIn(CODE.resolve(name + ".java")));
-        }
-        try (Stream<Path> files = Files.walk(CODE.resolve("projection"))) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".java")).sorted().toList()) {
-                if (!String.valueOf(file.getFileName()).matches("(ShortCause|GroupState).*")) {
-                    add(sentences, SourceTexts.sentencesIn(file));
-                }
-            }
+        for (String name : List.of("event", "fault", "projection")) {
+            add(sentences, SourceTexts.templatesIn(CODE.resolve(name)));
         }
         for (Limits.Limit limit : Limits.all()) {
             sentences.putIfAbsent(limit.of(), "limits.txt");
             sentences.putIfAbsent(limit.beyond(), "limits.txt");
         }
-        sentences.keySet().removeIf(text -> NAME.matcher(text).lookingAt());
 
         assertListed(SENTENCES, sentences);
     }
@@ -169,19 +156,30 @@ final class TextsTest {
     }
 
     @Test
-    void sentencesAreTranslatedWithTheSentencesInTheirValues() {
+    void messagesInValuesAreTranslatedButNamesAreNot() {
         Texts.use(
                 "de",
                 Map.of(),
                 Map.of(
                         "broker %s", "Broker %s",
-                        "%s leads %s", "%s leitet %s",
-                        " since %s", " seit %s",
-                        "leads", "leitet"));
+                        "%s leads %s", "%2$s wird von %1$s geleitet",
+                        " since %s s", " seit %s s",
+                        "the log", "das Log"));
+        Message leads =
+                Message.of("%s leads %s", Message.of("broker %s", 2), "the log")
+                        .then(Message.of(" since %s s", 3));
 
-        assertThat(Texts.sentence("broker 2 leads leads since 3 s"))
-                .isEqualTo("Broker 2 leitet leads seit 3 s");
-        assertThat(Texts.sentence("nobody knows")).isEqualTo("nobody knows");
+        assertThat(Texts.sentence(leads)).isEqualTo("the log wird von Broker 2 geleitet seit 3 s");
+        assertThat(leads).hasToString("broker 2 leads the log since 3 s");
+        assertThat(Texts.sentence(Message.of("nobody knows"))).isEqualTo("nobody knows");
+        assertThat(Texts.sentence(Message.plain("the log"))).isEqualTo("the log");
+    }
+
+    @Test
+    void placeholderInAValueIsNotFilled() {
+        Message both = Message.join(", ", List.of(Message.plain("%s"), Message.plain("100 %")));
+
+        assertThat(Message.of("%s and %s", both, "%1$s")).hasToString("%s, 100 % and %1$s");
     }
 
     @Test

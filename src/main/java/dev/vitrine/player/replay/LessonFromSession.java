@@ -185,7 +185,7 @@ public final class LessonFromSession {
         String sentence =
                 switch (action) {
                     case Action.Break(FaultTemplate template) ->
-                            FaultText.in(then).of(template.fault());
+                            FaultText.in(then).of(template.fault()).toString();
                     case Action.Time _ -> "some time passes";
                     default -> action.text();
                 };

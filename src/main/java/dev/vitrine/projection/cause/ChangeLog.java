@@ -9,6 +9,7 @@ import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.RingBuffer;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ final class ChangeLog implements Copyable {
     }
 
     /// Adds a change without a cause in the cluster.
-    void root(long atMs, Kind kind, Subject about, String text, ChangeKey... keys) {
+    void root(long atMs, Kind kind, Subject about, Message text, ChangeKey... keys) {
         add(atMs, kind, about, text, Reason.NONE, ClusterChange.ROOT, keys);
     }
 
@@ -42,7 +43,7 @@ final class ChangeLog implements Copyable {
             long atMs,
             Kind kind,
             Subject about,
-            String text,
+            Message text,
             Reason why,
             long cause,
             ChangeKey... keys) {
@@ -96,7 +97,7 @@ final class ChangeLog implements Copyable {
             long atMs,
             Kind kind,
             Subject about,
-            String text,
+            Message text,
             Reason why,
             List<Long> causes,
             ChangeKey... keys) {

@@ -13,6 +13,7 @@ import dev.vitrine.projection.snapshot.OffsetsTopic;
 import dev.vitrine.projection.snapshot.OpenRequests;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -81,15 +82,13 @@ final class ErrorCauses implements Copyable {
                 e.atMs(),
                 Kind.ERROR,
                 new Subject.OfClient(e.clientId()),
-                "broker "
-                        + e.node()
-                        + " answers "
-                        + e.clientId()
-                        + "'s "
-                        + e.api()
-                        + (explained.of.isEmpty() ? "" : " of " + explained.of)
-                        + ": "
-                        + e.error(),
+                explained.of.isEmpty()
+                        ? Message.of(
+                                "broker %s answers %s's %s: %s",
+                                e.node(), e.clientId(), e.api(), e.error())
+                        : Message.of(
+                                "broker %s answers %s's %s of %s: %s",
+                                e.node(), e.clientId(), e.api(), explained.of, e.error()),
                 explained.why,
                 explained.causes);
     }

@@ -10,6 +10,7 @@ import dev.vitrine.projection.snapshot.GroupState;
 import dev.vitrine.projection.snapshot.GroupStep;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ final class GroupCauses implements Copyable {
                 atMs,
                 Kind.MEMBER,
                 new Subject.OfMember(group, memberId),
-                clientId + " joins group " + group,
+                Message.of("%s joins group %s", clientId, group),
                 Reason.NONE,
                 // The client rejoins, or it has just been started.
                 changes.newest(ClusterChange.UNKNOWN, new ChangeKey.ClientStarted(clientId), left),
@@ -83,7 +84,10 @@ final class GroupCauses implements Copyable {
                 e.atMs(),
                 Kind.MEMBER,
                 new Subject.OfMember(e.group(), e.memberId()),
-                client + (isRequested ? " leaves group " : " is removed from group ") + e.group(),
+                Message.of(
+                        isRequested ? "%s leaves group %s" : "%s is removed from group %s",
+                        client,
+                        e.group()),
                 e.why(),
                 changes.newest(new ChangeKey.ClientStopped(client)),
                 new ChangeKey.MembersChanged(e.group()));
@@ -102,7 +106,7 @@ final class GroupCauses implements Copyable {
                 e.atMs(),
                 Kind.MEMBER,
                 new Subject.OfMember(e.group(), e.memberId()),
-                client + " joins group " + e.group() + " again",
+                Message.of("%s joins group %s again", client, e.group()),
                 new Reason.MemberRequested(e.reason()),
                 ClusterChange.UNKNOWN,
                 new ChangeKey.MembersChanged(e.group()));
@@ -127,7 +131,7 @@ final class GroupCauses implements Copyable {
                 e.atMs(),
                 Kind.GROUP,
                 new Subject.OfGroup(e.group()),
-                "group " + e.group() + " needs a rebalance: topic " + e.topic() + " changed",
+                Message.of("group %s needs a rebalance: topic %s changed", e.group(), e.topic()),
                 e.why(),
                 changes.newest(
                         changes.newest(new ChangeKey.RebalanceStarted(e.group())),
@@ -155,7 +159,7 @@ final class GroupCauses implements Copyable {
                 e.atMs(),
                 Kind.GROUP,
                 new Subject.OfGroup(group),
-                "group " + group + ": " + step.state() + ", generation " + e.generation(),
+                Message.of("group %s: %s, generation %s", group, step.state(), e.generation()),
                 Reason.NONE,
                 causes(group, before),
                 new ChangeKey.GroupChanged(group));
@@ -194,7 +198,7 @@ final class GroupCauses implements Copyable {
                 e.atMs(),
                 Kind.GROUP,
                 new Subject.OfGroup(e.group()),
-                "group " + e.group() + " is deleted",
+                Message.of("group %s is deleted", e.group()),
                 e.why(),
                 e.why() instanceof Reason.DeletionRequested
                         ? ClusterChange.ROOT

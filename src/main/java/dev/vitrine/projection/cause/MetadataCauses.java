@@ -12,6 +12,7 @@ import dev.vitrine.projection.snapshot.ConfigResource;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,7 @@ final class MetadataCauses implements Copyable {
                                 c.atMs(),
                                 Kind.FENCING,
                                 new Subject.OfNode(c.broker()),
-                                "broker " + c.broker() + " registers",
+                                Message.of("broker %s registers", c.broker()),
                                 Reason.NONE,
                                 changes.newest(new ChangeKey.NodeStarted(c.broker())),
                                 new ChangeKey.BrokerRegistered(c.broker()));
@@ -82,18 +83,26 @@ final class MetadataCauses implements Copyable {
                             c.atMs(),
                             Kind.FENCING,
                             new Subject.OfNode(c.broker()),
-                            "broker " + c.broker() + " is unregistered");
+                            Message.of("broker %s is unregistered", c.broker()));
                     linkWaitingChanges(c.broker());
                 }
                 case Event.TopicCreated c -> {
                     settings.topicCreated(c);
-                    topic(c.atMs(), c.topic(), "created", new ChangeKey.TopicCreated(c.topic()));
+                    topic(
+                            c.atMs(),
+                            c.topic(),
+                            Message.of("topic %s is created", c.topic()),
+                            new ChangeKey.TopicCreated(c.topic()));
                     c.configs().keySet().forEach(key -> changes.mark(setting(c.topic(), key)));
                 }
                 case Event.TopicDeleted c -> {
                     settings.topicDeleted(c);
                     partitions.keySet().removeIf(id -> id.topic().equals(c.topic()));
-                    topic(c.atMs(), c.topic(), "deleted", new ChangeKey.TopicDeleted(c.topic()));
+                    topic(
+                            c.atMs(),
+                            c.topic(),
+                            Message.of("topic %s is deleted", c.topic()),
+                            new ChangeKey.TopicDeleted(c.topic()));
                 }
                 case PartitionChanged c -> partition(c, e.why());
                 case Event.ConfigChanged c -> config(c);
@@ -116,12 +125,12 @@ final class MetadataCauses implements Copyable {
         return count;
     }
 
-    private void topic(long atMs, String topic, String done, ChangeKey key) {
+    private void topic(long atMs, String topic, Message done, ChangeKey key) {
         changes.root(
                 atMs,
                 Kind.TOPIC,
                 new Subject.OfTopic(topic),
-                "topic " + topic + " is " + done,
+                done,
                 new ChangeKey.TopicChanged(topic),
                 key);
     }
@@ -155,10 +164,9 @@ final class MetadataCauses implements Copyable {
                 of instanceof ConfigResource.OfTopic(String topic)
                         ? new Subject.OfTopic(topic)
                         : new Subject.OfCluster(),
-                c.key()
-                        + " of "
-                        + c.resource()
-                        + (value == null ? " goes back to its default" : " is set to " + value),
+                value == null
+                        ? Message.of("%s of %s goes back to its default", c.key(), name(of))
+                        : Message.of("%s of %s is set to %s", c.key(), name(of), value),
                 new ChangeKey.SettingChanged(of, c.key()));
     }
 
@@ -174,7 +182,7 @@ final class MetadataCauses implements Copyable {
                     c.atMs(),
                     Kind.FENCING,
                     new Subject.OfNode(broker),
-                    "the controller unfences broker " + broker,
+                    Message.of("the controller unfences broker %s", broker),
                     why,
                     changes.newest(new ChangeKey.BrokerRegistered(broker)),
                     new ChangeKey.BrokerUnfenced(broker));
@@ -193,7 +201,7 @@ final class MetadataCauses implements Copyable {
                 c.atMs(),
                 Kind.FENCING,
                 new Subject.OfNode(broker),
-                "the controller fences broker " + broker,
+                Message.of("the controller fences broker %s", broker),
                 why,
                 cause);
         changes.effect(new ChangeEffect.BrokerFenced(broker, why));
@@ -265,7 +273,7 @@ final class MetadataCauses implements Copyable {
                 now.atMs(),
                 Kind.PARTITION,
                 new Subject.OfPartition(now.topic(), now.partition()),
-                id + (added ? " is added, " : " is created, ") + Reasons.led(now),
+                Message.of(added ? "%s is added, %s" : "%s is created, %s", id, Reasons.led(now)),
                 why,
                 added ? ClusterChange.ROOT : changes.newest(topic),
                 new ChangeKey.LeaderElected(id),
@@ -273,5 +281,13 @@ final class MetadataCauses implements Copyable {
         if (added) {
             changes.mark(topic);
         }
+    }
+
+    private static Message name(ConfigResource resource) {
+        return switch (resource) {
+            case ConfigResource.OfTopic(String topic) -> Message.of("topic %s", topic);
+            case ConfigResource.OfAllBrokers _ -> Message.of("all brokers");
+            case ConfigResource.Other(String name) -> Message.plain(name);
+        };
     }
 }

@@ -11,6 +11,7 @@ import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.FaultText;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,41 +30,62 @@ final class NodeCauses implements Copyable {
     }
 
     /// `broker 1`, or `controller 100` for a node that is no broker.
-    String name(int node) {
-        return (brokers.contains(node) ? "broker " : "controller ") + node;
+    Message name(int node) {
+        return Message.of(brokers.contains(node) ? "broker %s" : "controller %s", node);
     }
 
     void started(Event.NodeStarted e) {
         if (e.broker()) {
             brokers.add(e.node());
         }
-        node(Kind.START, e.atMs(), e.node(), " starts", new ChangeKey.NodeStarted(e.node()));
+        node(
+                Kind.START,
+                e.atMs(),
+                e.node(),
+                Message.of(" starts"),
+                new ChangeKey.NodeStarted(e.node()));
     }
 
     void stopping(Event.NodeStopping e) {
-        node(Kind.NODE, e.atMs(), e.node(), " is stopping", new ChangeKey.NodeStopping(e.node()));
+        node(
+                Kind.NODE,
+                e.atMs(),
+                e.node(),
+                Message.of(" is stopping"),
+                new ChangeKey.NodeStopping(e.node()));
     }
 
     void paused(Event.NodePaused e) {
         if (e.paused()) {
-            node(Kind.NODE, e.atMs(), e.node(), " is paused", new ChangeKey.NodePaused(e.node()));
+            node(
+                    Kind.NODE,
+                    e.atMs(),
+                    e.node(),
+                    Message.of(" is paused"),
+                    new ChangeKey.NodePaused(e.node()));
         } else {
-            node(Kind.NODE, e.atMs(), e.node(), " goes on", new ChangeKey.NodeResumed(e.node()));
+            node(
+                    Kind.NODE,
+                    e.atMs(),
+                    e.node(),
+                    Message.of(" goes on"),
+                    new ChangeKey.NodeResumed(e.node()));
         }
     }
 
-    private void node(Kind kind, long atMs, int node, String does, ChangeKey key) {
-        changes.root(atMs, kind, new Subject.OfNode(node), name(node) + does, key);
+    private void node(Kind kind, long atMs, int node, Message does, ChangeKey key) {
+        changes.root(atMs, kind, new Subject.OfNode(node), name(node).then(does), key);
     }
 
     void ended(Event.NodeEnded e) {
-        String text =
+        Message text =
                 switch (e.ending()) {
-                    case STOPPED -> " has stopped";
-                    case KILLED -> " is killed";
-                    case POWER_LOST -> " loses power";
-                    case DISK_FAILED -> " stops because its disk failed: " + e.detail();
-                    case FAILED -> " fails: " + e.detail();
+                    case STOPPED -> Message.of(" has stopped");
+                    case KILLED -> Message.of(" is killed");
+                    case POWER_LOST -> Message.of(" loses power");
+                    case DISK_FAILED ->
+                            Message.of(" stops because its disk failed: %s", e.detail());
+                    case FAILED -> Message.of(" fails: %s", e.detail());
                 };
         long cause =
                 switch (e.ending()) {
@@ -76,7 +98,7 @@ final class NodeCauses implements Copyable {
                 e.atMs(),
                 Kind.NODE,
                 new Subject.OfNode(e.node()),
-                name(e.node()) + text,
+                name(e.node()).then(text),
                 Reason.NONE,
                 cause,
                 new ChangeKey.NodeEnded(e.node()));
@@ -89,7 +111,8 @@ final class NodeCauses implements Copyable {
             return;
         }
         Subject about = fault == null ? new Subject.OfCluster() : FaultText.about(fault);
-        String text = fault == null ? e.words() : new FaultText(this::name).of(fault);
+        Message text =
+                fault == null ? Message.plain(e.words()) : new FaultText(this::name).of(fault);
         changes.root(e.atMs(), Kind.FAULT, about, text);
         switch (fault) {
             case Fault.FullDisk(int node) -> changes.mark(new ChangeKey.DiskFilled(node));
@@ -123,7 +146,7 @@ final class NodeCauses implements Copyable {
         client(
                 e.atMs(),
                 e.client(),
-                " starts",
+                Message.of(" starts"),
                 ClusterChange.ROOT,
                 new ChangeKey.ClientStarted(e.client()));
     }
@@ -132,7 +155,7 @@ final class NodeCauses implements Copyable {
         client(
                 e.atMs(),
                 e.client(),
-                " is stopping",
+                Message.of(" is stopping"),
                 ClusterChange.ROOT,
                 new ChangeKey.ClientStopped(e.client()));
     }
@@ -145,17 +168,19 @@ final class NodeCauses implements Copyable {
         client(
                 e.atMs(),
                 e.client(),
-                " stops" + (fails ? ": " + ReasonText.of(e.why()) : ""),
+                fails
+                        ? Message.of(" stops: %s", ReasonText.message(e.why()))
+                        : Message.of(" stops"),
                 fails || asked != ClusterChange.UNKNOWN ? asked : ClusterChange.ROOT,
                 key);
     }
 
-    private void client(long atMs, String client, String does, long cause, ChangeKey key) {
+    private void client(long atMs, String client, Message does, long cause, ChangeKey key) {
         changes.add(
                 atMs,
                 Kind.CLIENT,
                 new Subject.OfClient(client),
-                client + does,
+                Message.plain(client).then(does),
                 Reason.NONE,
                 cause,
                 key);

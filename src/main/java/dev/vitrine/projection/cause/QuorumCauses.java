@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 /// Causes of elections in the metadata quorum, and of a new active controller.
 final class QuorumCauses implements Copyable {
@@ -32,7 +33,11 @@ final class QuorumCauses implements Copyable {
                                         changes.newest(Newest.CONTROLLER),
                                         Newest.QUORUM_LEADER_MISSED)
                                 : gone;
-                add(e, " starts a pre-vote", cause, new ChangeKey.ElectionStarted(node));
+                add(
+                        e,
+                        Message.of(" starts a pre-vote"),
+                        cause,
+                        new ChangeKey.ElectionStarted(node));
                 if (gone != ClusterChange.UNKNOWN) {
                     changes.mark(Newest.QUORUM_LEADER_MISSED);
                 }
@@ -40,20 +45,20 @@ final class QuorumCauses implements Copyable {
             case CANDIDATE ->
                     add(
                             e,
-                            " starts an election, epoch " + e.term(),
+                            Message.of(" starts an election, epoch %s", e.term()),
                             changes.newest(new ChangeKey.ElectionStarted(node)),
                             new ChangeKey.ElectionStarted(node));
             case LEADER ->
                     add(
                             e,
-                            " is elected, epoch " + e.term(),
+                            Message.of(" is elected, epoch %s", e.term()),
                             changes.newest(new ChangeKey.ElectionStarted(node)),
                             new ChangeKey.ElectionWon(node, e.term()));
             case RESIGNED -> {
                 if (!(e.why() instanceof Reason.Starting)) {
                     add(
                             e,
-                            " resigns as leader of epoch " + e.term(),
+                            Message.of(" resigns as leader of epoch %s", e.term()),
                             changes.newest(new ChangeKey.NodeStopping(node)),
                             new ChangeKey.LeaderResigned(node));
                 }
@@ -84,12 +89,12 @@ final class QuorumCauses implements Copyable {
                         new ChangeKey.LeaderResigned(leader)));
     }
 
-    private void add(Event.QuorumRoleTaken e, String does, long cause, ChangeKey key) {
+    private void add(Event.QuorumRoleTaken e, Message does, long cause, ChangeKey key) {
         changes.add(
                 e.atMs(),
                 Kind.QUORUM,
                 new Subject.OfNode(e.node()),
-                nodes.name(e.node()) + does,
+                nodes.name(e.node()).then(does),
                 e.why(),
                 cause,
                 key);
@@ -100,7 +105,7 @@ final class QuorumCauses implements Copyable {
                 e.atMs(),
                 Kind.CONTROLLER,
                 new Subject.OfNode(e.node()),
-                nodes.name(e.node()) + " is the controller, epoch " + e.term(),
+                Message.of("%s is the controller, epoch %s", nodes.name(e.node()), e.term()),
                 Reason.NONE,
                 changes.newest(new ChangeKey.ElectionWon(e.node(), e.term())),
                 Newest.CONTROLLER);

@@ -5,6 +5,7 @@ import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ConfigResource;
+import dev.vitrine.text.Message;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -66,41 +67,52 @@ final class Reasons {
         };
     }
 
-    static String led(PartitionChanged now) {
+    static Message led(PartitionChanged now) {
         return now.leader() < 0
-                ? "without a leader"
-                : "led by broker " + now.leader() + ", epoch " + now.leaderEpoch();
+                ? Message.of("without a leader")
+                : Message.of("led by broker %s, epoch %s", now.leader(), now.leaderEpoch());
     }
 
     /// The changes, as a text.
-    static String change(String id, PartitionChanged before, PartitionChanged now) {
-        List<String> parts = new ArrayList<>();
+    static Message change(String id, PartitionChanged before, PartitionChanged now) {
+        List<Message> parts = new ArrayList<>();
         if (before.leader() != now.leader()) {
-            parts.add(
-                    (now.leader() < 0 ? "nobody leads it" : "broker " + now.leader() + " leads it")
-                            + (before.leader() < 0 ? "" : ", before " + before.leader())
-                            + ", epoch "
-                            + before.leaderEpoch()
-                            + " → "
-                            + now.leaderEpoch());
+            parts.add(leaderChange(before, now));
         } else if (before.leaderEpoch() != now.leaderEpoch()) {
-            parts.add("epoch " + before.leaderEpoch() + " → " + now.leaderEpoch());
+            parts.add(Message.of("epoch %s → %s", before.leaderEpoch(), now.leaderEpoch()));
         }
         if (!before.isr().equals(now.isr())) {
-            parts.add("in sync " + ids(before.isr()) + " → " + ids(now.isr()));
+            parts.add(Message.of("in sync %s → %s", ids(before.isr()), ids(now.isr())));
         }
         if (!before.replicas().equals(now.replicas())) {
-            parts.add("replicas " + ids(before.replicas()) + " → " + ids(now.replicas()));
+            parts.add(Message.of("replicas %s → %s", ids(before.replicas()), ids(now.replicas())));
         }
         if (!before.elr().equals(now.elr())) {
-            parts.add("eligible " + ids(now.elr()));
+            parts.add(Message.of("eligible %s", ids(now.elr())));
         }
-        return id + ": " + (parts.isEmpty() ? "no visible change" : String.join("; ", parts));
+        return parts.isEmpty()
+                ? Message.of("%s: no visible change", id)
+                : Message.of("%s: %s", id, Message.join("; ", parts));
     }
 
-    static String ids(List<Integer> ids) {
+    private static Message leaderChange(PartitionChanged before, PartitionChanged now) {
+        int was = before.leader();
+        int is = now.leader();
+        int from = before.leaderEpoch();
+        int to = now.leaderEpoch();
+        if (is < 0) {
+            return was < 0
+                    ? Message.of("nobody leads it, epoch %s → %s", from, to)
+                    : Message.of("nobody leads it, before %s, epoch %s → %s", was, from, to);
+        }
+        return was < 0
+                ? Message.of("broker %s leads it, epoch %s → %s", is, from, to)
+                : Message.of("broker %s leads it, before %s, epoch %s → %s", is, was, from, to);
+    }
+
+    static Message ids(List<Integer> ids) {
         return ids.isEmpty()
-                ? "nobody"
-                : String.join(",", ids.stream().map(String::valueOf).toList());
+                ? Message.of("nobody")
+                : Message.plain(String.join(",", ids.stream().map(String::valueOf).toList()));
     }
 }

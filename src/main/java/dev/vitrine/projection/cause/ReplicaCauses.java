@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,8 @@ final class ReplicaCauses implements Copyable {
                 e.atMs(),
                 Kind.PROPOSAL,
                 new Subject.OfPartition(e.topic(), e.partition()),
-                "broker " + e.node() + " proposes the ISR " + Reasons.ids(e.isr()) + " for " + id,
+                Message.of(
+                        "broker %s proposes the ISR %s for %s", e.node(), Reasons.ids(e.isr()), id),
                 e.why(),
                 cause,
                 new ChangeKey.InSyncSetProposed(id));
@@ -79,14 +81,9 @@ final class ReplicaCauses implements Copyable {
                 e.atMs(),
                 Kind.TRUNCATION,
                 new Subject.OfReplica(e.topic(), e.partition(), e.node()),
-                "broker "
-                        + e.node()
-                        + " truncates "
-                        + id
-                        + " from offset "
-                        + e.oldEndOffset()
-                        + " to "
-                        + e.toOffset(),
+                Message.of(
+                        "broker %s truncates %s from offset %s to %s",
+                        e.node(), id, e.oldEndOffset(), e.toOffset()),
                 new Reason.LeaderHasOtherRecords(),
                 changes.newest(new ChangeKey.LeaderElected(id)),
                 new ChangeKey.LogTruncated(id));
@@ -109,7 +106,9 @@ final class ReplicaCauses implements Copyable {
                 e.atMs(),
                 Kind.TRUNCATION,
                 new Subject.OfPartition(e.topic(), e.partition()),
-                id + " now begins at offset " + e.logStartOffset() + ": older records were deleted",
+                Message.of(
+                        "%s now begins at offset %s: older records were deleted",
+                        id, e.logStartOffset()),
                 why,
                 ClusterChange.UNKNOWN,
                 new ChangeKey.LogStartMoved(id));
@@ -128,7 +127,7 @@ final class ReplicaCauses implements Copyable {
                 e.atMs(),
                 Kind.TRUNCATION,
                 new Subject.OfPartition(e.topic(), e.partition()),
-                id + " is compacted: only the last record of each key stays",
+                Message.of("%s is compacted: only the last record of each key stays", id),
                 Reason.NONE,
                 ClusterChange.UNKNOWN);
         changes.effect(new ChangeEffect.LogCompacted());
@@ -148,15 +147,14 @@ final class ReplicaCauses implements Copyable {
                 e.atMs(),
                 Kind.LOSS,
                 new Subject.OfPartition(e.topic(), e.partition()),
-                count
-                        + (count == 1 ? " acknowledged record" : " acknowledged records")
-                        + " of "
-                        + e.client()
-                        + " in "
-                        + id
-                        + (count == 1 ? " is" : " are")
-                        + " lost, from offset "
-                        + e.baseOffset(),
+                Message.of(
+                        count == 1
+                                ? "%s acknowledged record of %s in %s is lost, from offset %s"
+                                : "%s acknowledged records of %s in %s are lost, from offset %s",
+                        count,
+                        e.client(),
+                        id,
+                        e.baseOffset()),
                 Reason.NONE,
                 truncation == ClusterChange.UNKNOWN
                         ? changes.newest(new ChangeKey.LeaderElected(id))

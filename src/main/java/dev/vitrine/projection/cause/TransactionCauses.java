@@ -12,6 +12,7 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +112,7 @@ final class TransactionCauses implements Copyable {
                             nowMs,
                             Kind.CLIENT,
                             new Subject.OfPartition(lag.id().topic(), lag.id().partition()),
-                            "the transaction of " + id + " is still open",
+                            Message.of("the transaction of %s is still open", id),
                             Reason.NONE,
                             ClusterChange.ROOT);
         }
@@ -119,13 +120,9 @@ final class TransactionCauses implements Copyable {
                 nowMs,
                 Kind.GROUP,
                 new Subject.OfGroup(group),
-                "group "
-                        + group
-                        + " waits at offset "
-                        + lag.committed()
-                        + " of "
-                        + lag.id()
-                        + ": it reads committed records only",
+                Message.of(
+                        "group %s waits at offset %s of %s: it reads committed records only",
+                        group, lag.committed(), lag.id()),
                 Reason.NONE,
                 transaction.seq);
         changes.effect(new ChangeEffect.GroupHeldBack(lag.id()));

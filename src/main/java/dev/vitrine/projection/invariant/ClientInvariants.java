@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.GroupStep;
 import dev.vitrine.projection.snapshot.OffsetsTopic;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,9 +42,10 @@ final class ClientInvariants {
         OneOwner() {
             super(
                     "one-owner",
-                    "a partition has one owner in a group",
-                    "Two members of a group never own the same partition. Only groups with Kafka's"
-                            + " own assignors are checked.");
+                    Message.of("a partition has one owner in a group"),
+                    Message.of(
+                            "Two members of a group never own the same partition. Only"
+                                    + " groups with Kafka's own assignors are checked."));
         }
 
         @Override
@@ -61,7 +63,7 @@ final class ClientInvariants {
 
         private void changed(Event.GroupChanged e) {
             Map<String, String> owners = new TreeMap<>();
-            List<String> twice = new ArrayList<>();
+            List<Message> twice = new ArrayList<>();
             for (Event.GroupMember member : e.members()) {
                 member.assignment()
                         .forEach((topic, numbers) ->
@@ -69,7 +71,10 @@ final class ClientInvariants {
                                     String id = topic + "-" + number;
                                     String other = owners.put(id, member.memberId());
                                     if (other != null && !other.equals(member.memberId())) {
-                                        twice.add(id + ": " + other + " and " + member.memberId());
+                                        twice.add(
+                                                Message.of(
+                                                        "%s: %s and %s",
+                                                        id, other, member.memberId()));
                                     }
                                 }));
             }
@@ -78,12 +83,9 @@ final class ClientInvariants {
                     e.atMs(),
                     new Subject.OfGroup(e.group()),
                     () ->
-                            "group "
-                                    + e.group()
-                                    + ", generation "
-                                    + e.generation()
-                                    + ": "
-                                    + String.join(", ", twice));
+                            Message.of(
+                                    "group %s, generation %s: %s",
+                                    e.group(), e.generation(), Message.join(", ", twice)));
         }
     }
 
@@ -114,8 +116,10 @@ final class ClientInvariants {
         CommitsStay(Durability durability) {
             super(
                     "commits-stay",
-                    "a group's commits are not lost",
-                    "Committed offsets survive when another broker takes over the group.");
+                    Message.of("a group's commits are not lost"),
+                    Message.of(
+                            "Committed offsets survive when another broker takes over the"
+                                    + " group."));
             this.durability = durability;
         }
 
@@ -140,10 +144,9 @@ final class ClientInvariants {
                     exempt(
                             broken.atMs(),
                             broken.about(),
-                            "the groups that "
-                                    + broken.id()
-                                    + " keeps are not checked, because "
-                                    + broken.why());
+                            Message.of(
+                                    "the groups that %s keeps are not checked, because %s",
+                                    broken.id(), broken.why()));
                 }
             }
         }
@@ -171,18 +174,15 @@ final class ClientInvariants {
                     e.atMs(),
                     new Subject.OfGroup(e.group()),
                     () ->
-                            "group "
-                                    + e.group()
-                                    + ", "
-                                    + e.topic()
-                                    + "-"
-                                    + e.partition()
-                                    + ": offset "
-                                    + (newest == null ? -1 : newest.offset)
-                                    + " was committed last, and broker "
-                                    + e.node()
-                                    + " finds the older offset "
-                                    + e.offset());
+                            Message.of(
+                                    "group %s, %s-%s: offset %s was committed last, and broker %s"
+                                            + " finds the older offset %s",
+                                    e.group(),
+                                    e.topic(),
+                                    e.partition(),
+                                    newest == null ? -1 : newest.offset,
+                                    e.node(),
+                                    e.offset()));
         }
 
         @Override
@@ -206,9 +206,11 @@ final class ClientInvariants {
         NothingLost(Durability durability) {
             super(
                     "nothing-lost",
-                    "nothing acknowledged is lost",
-                    "A record that was acknowledged with acks=all is lost only by an unclean"
-                            + " election, or when all in-sync replicas lose their disks.");
+                    Message.of("nothing acknowledged is lost"),
+                    Message.of(
+                            "A record that was acknowledged with acks=all is lost only by an"
+                                    + " unclean election, or when all in-sync replicas lose their"
+                                    + " disks."));
             this.durability = durability;
         }
 
@@ -218,13 +220,18 @@ final class ClientInvariants {
                 exempt(
                         broken.atMs(),
                         broken.about(),
-                        broken.id() + " is no longer checked, because " + broken.why());
+                        Message.of(
+                                "%s is no longer checked, because %s", broken.id(), broken.why()));
             }
             switch (event) {
                 case Event.ClientStarted e -> started(e);
                 case Event.ProducerProgressed e -> {
                     if (isChecked(e.client())) {
-                        require(true, e.atMs(), new Subject.OfClient(e.client()), () -> "");
+                        require(
+                                true,
+                                e.atMs(),
+                                new Subject.OfClient(e.client()),
+                                () -> Message.EMPTY);
                     }
                 }
                 case Event.RecordsLost e -> {
@@ -251,9 +258,10 @@ final class ClientInvariants {
                 exempt(
                         e.atMs(),
                         new Subject.OfClient(e.client()),
-                        "records of "
-                                + e.client()
-                                + " are not checked, because it did not always use acks=all");
+                        Message.of(
+                                "records of %s are not checked, because it did not always use"
+                                        + " acks=all",
+                                e.client()));
             }
         }
 
@@ -261,17 +269,10 @@ final class ClientInvariants {
             return waitForAll.contains(client) && !waitedForLess.contains(client);
         }
 
-        private static String text(Event.RecordsLost e) {
-            return e.topic()
-                    + "-"
-                    + e.partition()
-                    + ": offsets "
-                    + e.baseOffset()
-                    + " to "
-                    + e.lastOffset()
-                    + " of "
-                    + e.client()
-                    + " were acknowledged and are gone";
+        private static Message text(Event.RecordsLost e) {
+            return Message.of(
+                    "%s-%s: offsets %s to %s of %s were acknowledged and are gone",
+                    e.topic(), e.partition(), e.baseOffset(), e.lastOffset(), e.client());
         }
     }
 
@@ -279,8 +280,8 @@ final class ClientInvariants {
         Sums() {
             super(
                     "sums",
-                    "every record is counted",
-                    "For each producer: sent = acknowledged + failed + pending.");
+                    Message.of("every record is counted"),
+                    Message.of("For each producer: sent = acknowledged + failed + pending."));
         }
 
         @Override
@@ -291,15 +292,13 @@ final class ClientInvariants {
                         e.atMs(),
                         new Subject.OfClient(e.client()),
                         () ->
-                                e.client()
-                                        + ": sent "
-                                        + e.sent()
-                                        + ", acknowledged "
-                                        + e.acknowledged()
-                                        + ", failed "
-                                        + e.failed()
-                                        + ", pending "
-                                        + e.pending());
+                                Message.of(
+                                        "%s: sent %s, acknowledged %s, failed %s, pending %s",
+                                        e.client(),
+                                        e.sent(),
+                                        e.acknowledged(),
+                                        e.failed(),
+                                        e.pending()));
             }
         }
     }

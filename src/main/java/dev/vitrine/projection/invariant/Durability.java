@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.FaultText;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.TopicsFold;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class Durability implements Copyable {
     private final List<Broken> broken = new ArrayList<>();
 
     /// A partition that has just lost its guarantee, and why.
-    record Broken(long atMs, TopicPartition id, String why) {
+    record Broken(long atMs, TopicPartition id, Message why) {
         Subject about() {
             return new Subject.OfPartition(id.topic(), id.partition());
         }
@@ -51,7 +52,7 @@ final class Durability implements Copyable {
     private static final class Known implements Copyable {
         Event.PartitionChanged newest;
         final TreeSet<Integer> weak = new TreeSet<>();
-        String whyNot = "";
+        Message whyNot = Message.EMPTY;
 
         Known(Event.PartitionChanged newest) {
             this.newest = newest;
@@ -124,11 +125,10 @@ final class Durability implements Copyable {
             out(
                     now.atMs(),
                     known,
-                    "broker "
-                            + now.leader()
-                            + " became its leader in epoch "
-                            + now.leaderEpoch()
-                            + ", and was neither in sync nor eligible");
+                    Message.of(
+                            "broker %s became its leader in epoch %s, and was neither in"
+                                    + " sync nor eligible",
+                            now.leader(), now.leaderEpoch()));
         }
         known.newest = now;
         known.weak.retainAll(known.holders());
@@ -144,11 +144,16 @@ final class Durability implements Copyable {
 
     private void check(long atMs, Known known) {
         if (!known.weak.isEmpty() && known.weak.containsAll(known.holders())) {
-            out(atMs, known, disks(known.weak) + " lost data, and no other broker had all records");
+            out(
+                    atMs,
+                    known,
+                    Message.of(
+                            "%s lost data, and no other broker had all records",
+                            disks(known.weak)));
         }
     }
 
-    private void out(long atMs, Known known, String why) {
+    private void out(long atMs, Known known, Message why) {
         if (known.whyNot.isEmpty()) {
             known.whyNot = why;
             broken.add(
@@ -160,15 +165,14 @@ final class Durability implements Copyable {
     }
 
     /// `the disk of broker 1`, `the disks of brokers 1, 2 and 3`
-    private static String disks(NavigableSet<Integer> nodes) {
+    private static Message disks(NavigableSet<Integer> nodes) {
         if (nodes.size() == 1) {
-            return "the disk of broker " + nodes.first();
+            return Message.of("the disk of broker %s", nodes.first());
         }
         List<String> names = nodes.stream().map(String::valueOf).toList();
-        return "the disks of brokers "
-                + String.join(", ", names.subList(0, names.size() - 1))
-                + " and "
-                + names.getLast();
+        return Message.of(
+                "the disks of brokers %s and %s",
+                String.join(", ", names.subList(0, names.size() - 1)), names.getLast());
     }
 
     private @Nullable Known find(int node, String topic, int partition) {

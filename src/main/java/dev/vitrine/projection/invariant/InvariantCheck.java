@@ -8,14 +8,15 @@ import dev.vitrine.projection.snapshot.InvariantResult.Violation;
 import dev.vitrine.projection.snapshot.RingBuffer;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import java.util.function.Supplier;
 
 /// An invariant that is checked on each event that can break it.
 abstract class InvariantCheck implements Copyable {
     private final String id;
-    private final String name;
-    private final String says;
+    private final Message name;
+    private final Message says;
     private final RingBuffer<Violation> newest = new RingBuffer<>(SnapshotLimits.VIOLATIONS_MAX);
     private final RingBuffer<Exempt> exempt = new RingBuffer<>(SnapshotLimits.EXEMPT_MAX);
     private long checked;
@@ -24,7 +25,7 @@ abstract class InvariantCheck implements Copyable {
     private long exempted;
     private boolean isChecking = true;
 
-    InvariantCheck(String id, String name, String says) {
+    InvariantCheck(String id, Message name, Message says) {
         this.id = id;
         this.name = name;
         this.says = says;
@@ -37,7 +38,7 @@ abstract class InvariantCheck implements Copyable {
         isChecking = now;
     }
 
-    final void require(boolean holds, long atMs, Subject about, Supplier<String> otherwise) {
+    final void require(boolean holds, long atMs, Subject about, Supplier<Message> otherwise) {
         if (!isChecking) {
             return;
         }
@@ -53,7 +54,7 @@ abstract class InvariantCheck implements Copyable {
     }
 
     /// Excludes a subject from the check, from now on.
-    final void exempt(long atMs, Subject about, String words) {
+    final void exempt(long atMs, Subject about, Message words) {
         exempted++;
         exempt.add(new Exempt(atMs, words, about));
     }

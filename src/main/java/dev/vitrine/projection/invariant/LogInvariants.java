@@ -5,6 +5,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.TopicsFold;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -182,7 +183,7 @@ final class LogInvariants {
     private abstract static class OnHighWatermark extends InvariantCheck {
         private final Logs logs;
 
-        OnHighWatermark(Logs logs, String id, String name, String says) {
+        OnHighWatermark(Logs logs, String id, Message name, Message says) {
             super(id, name, says);
             this.logs = logs;
         }
@@ -214,9 +215,10 @@ final class LogInvariants {
             super(
                     logs,
                     "high-watermark",
-                    "a leader's high watermark does not decrease",
-                    "The high watermark of a leader only grows during its epoch. It is never past"
-                            + " the end of the log.");
+                    Message.of("a leader's high watermark does not decrease"),
+                    Message.of(
+                            "The high watermark of a leader only grows during its epoch."
+                                    + " It is never past the end of the log."));
         }
 
         @Override
@@ -229,14 +231,21 @@ final class LogInvariants {
                     within && grows,
                     e.atMs(),
                     about(e),
-                    () ->
-                            id(e)
-                                    + " at broker "
-                                    + e.node()
-                                    + ": high watermark "
-                                    + e.highWatermark()
-                                    + (grows ? "" : ", before " + before)
-                                    + (within ? "" : ", log end " + copy.end));
+                    () -> {
+                        List<Object> values =
+                                new ArrayList<>(List.of(id(e), e.node(), e.highWatermark()));
+                        if (!grows) {
+                            values.add(before);
+                        }
+                        if (!within) {
+                            values.add(copy.end);
+                        }
+                        return Message.of(
+                                "%s at broker %s: high watermark %s"
+                                        + (grows ? "" : ", before %s")
+                                        + (within ? "" : ", log end %s"),
+                                values.toArray());
+                    });
         }
     }
 
@@ -249,9 +258,10 @@ final class LogInvariants {
             super(
                     logs,
                     "committed-everywhere",
-                    "in-sync replicas have all committed records",
-                    "When a leader moves its high watermark, every in-sync replica already has the"
-                            + " records below it.");
+                    Message.of("in-sync replicas have all committed records"),
+                    Message.of(
+                            "When a leader moves its high watermark, every in-sync replica"
+                                    + " already has the records below it."));
             this.durability = durability;
         }
 
@@ -270,13 +280,10 @@ final class LogInvariants {
                             e.atMs(),
                             about(e),
                             () ->
-                                    id(e)
-                                            + ": offset "
-                                            + (e.highWatermark() - 1)
-                                            + " is committed, and broker "
-                                            + member
-                                            + ", in sync, has only what is before "
-                                            + other.end);
+                                    Message.of(
+                                            "%s: offset %s is committed, and broker %s, in sync,"
+                                                    + " has only what is before %s",
+                                            id(e), e.highWatermark() - 1, member, other.end));
                 }
             }
         }
@@ -289,9 +296,10 @@ final class LogInvariants {
             super(
                     logs,
                     "same-log",
-                    "committed logs agree",
-                    "Below the high watermark, the logs of a follower and its leader have the same"
-                            + " leader epoch at each offset.");
+                    Message.of("committed logs agree"),
+                    Message.of(
+                            "Below the high watermark, the logs of a follower and its"
+                                    + " leader have the same leader epoch at each offset."));
         }
 
         @Override
@@ -315,16 +323,10 @@ final class LogInvariants {
                         e.atMs(),
                         about(e),
                         () ->
-                                id(e)
-                                        + " offset "
-                                        + offset
-                                        + ": epoch "
-                                        + here
-                                        + " at broker "
-                                        + e.node()
-                                        + ", epoch "
-                                        + expected
-                                        + " at its leader");
+                                Message.of(
+                                        "%s offset %s: epoch %s at broker %s, epoch %s at its"
+                                                + " leader",
+                                        id(e), offset, here, e.node(), expected));
             }
         }
     }

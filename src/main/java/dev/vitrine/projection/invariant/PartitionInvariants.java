@@ -4,6 +4,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.TopicsFold;
+import dev.vitrine.text.Message;
 
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,8 @@ final class PartitionInvariants {
         OneLeader(TopicIdentities identities, QuorumDurability disks) {
             super(
                     "one-leader",
-                    "a partition has one leader in an epoch",
-                    "A partition never has two leaders in the same epoch.");
+                    Message.of("a partition has one leader in an epoch"),
+                    Message.of("A partition never has two leaders in the same epoch."));
             this.identities = identities;
             this.disks = disks;
         }
@@ -69,15 +70,9 @@ final class PartitionInvariants {
                     event.atMs(),
                     new Subject.OfPartition(topic, partition),
                     () ->
-                            topic
-                                    + "-"
-                                    + partition
-                                    + " epoch "
-                                    + epoch
-                                    + ": broker "
-                                    + other
-                                    + " and broker "
-                                    + leader);
+                            Message.of(
+                                    "%s-%s epoch %s: broker %s and broker %s",
+                                    topic, partition, epoch, other, leader));
         }
     }
 
@@ -93,9 +88,10 @@ final class PartitionInvariants {
         EpochsGrow(TopicIdentities identities, QuorumDurability disks) {
             super(
                     "epochs-grow",
-                    "epochs only grow",
-                    "No node sees a smaller epoch of a partition, a broker or the quorum than"
-                            + " before.");
+                    Message.of("epochs only grow"),
+                    Message.of(
+                            "No node sees a smaller epoch of a partition, a broker or the"
+                                    + " quorum than before."));
             this.identities = identities;
             this.disks = disks;
         }
@@ -123,14 +119,9 @@ final class PartitionInvariants {
                             e.atMs(),
                             new Subject.OfNode(e.broker()),
                             () ->
-                                    "broker "
-                                            + e.broker()
-                                            + "'s epoch went from "
-                                            + before
-                                            + " to "
-                                            + e.brokerEpoch()
-                                            + " at node "
-                                            + e.node());
+                                    Message.of(
+                                            "broker %s's epoch went from %s to %s at node %s",
+                                            e.broker(), before, e.brokerEpoch(), e.node()));
                 }
                 case Event.QuorumRoleTaken e -> {
                     Integer before = quorumEpochs.put(e.node(), e.term());
@@ -139,12 +130,9 @@ final class PartitionInvariants {
                             e.atMs(),
                             new Subject.OfNode(e.node()),
                             () ->
-                                    "node "
-                                            + e.node()
-                                            + " went from epoch "
-                                            + before
-                                            + " of the quorum to "
-                                            + e.term());
+                                    Message.of(
+                                            "node %s went from epoch %s of the quorum to %s",
+                                            e.node(), before, e.term()));
                 }
                 default -> {}
             }
@@ -161,19 +149,16 @@ final class PartitionInvariants {
                     e.atMs(),
                     new Subject.OfPartition(e.topic(), e.partition()),
                     () ->
-                            e.topic()
-                                    + "-"
-                                    + e.partition()
-                                    + " at node "
-                                    + e.node()
-                                    + ": leader epoch "
-                                    + (before == null ? -1 : before.leaderEpoch())
-                                    + " → "
-                                    + e.leaderEpoch()
-                                    + ", partition epoch "
-                                    + (before == null ? -1 : before.partitionEpoch())
-                                    + " → "
-                                    + e.partitionEpoch());
+                            Message.of(
+                                    "%s-%s at node %s: leader epoch %s → %s, partition epoch %s →"
+                                            + " %s",
+                                    e.topic(),
+                                    e.partition(),
+                                    e.node(),
+                                    before == null ? -1 : before.leaderEpoch(),
+                                    e.leaderEpoch(),
+                                    before == null ? -1 : before.partitionEpoch(),
+                                    e.partitionEpoch()));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.vitrine.projection.invariant;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.snapshot.Copyable;
+import dev.vitrine.text.Message;
 
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,9 +59,9 @@ final class QuorumDurability implements Copyable {
         lost = true;
     }
 
-    String whyNot() {
-        return "the disk of broker "
-                + forgetful
-                + " was wiped, and with it its votes and its metadata log";
+    Message whyNot() {
+        return Message.of(
+                "the disk of broker %s was wiped, and with it its votes and" + " its metadata log",
+                forgetful);
     }
 }

@@ -2,7 +2,9 @@ package dev.vitrine.projection.invariant;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -32,8 +34,8 @@ final class QuorumInvariants {
         OneController(QuorumDurability disks) {
             super(
                     "one-controller",
-                    "an epoch has one active controller",
-                    "The quorum never has two active controllers in the same epoch.");
+                    Message.of("an epoch has one active controller"),
+                    Message.of("The quorum never has two active controllers in the same epoch."));
             this.disks = disks;
         }
 
@@ -49,12 +51,9 @@ final class QuorumInvariants {
                         e.atMs(),
                         new Subject.OfNode(e.node()),
                         () ->
-                                "epoch "
-                                        + e.term()
-                                        + " has two: node "
-                                        + other
-                                        + " and node "
-                                        + e.node());
+                                Message.of(
+                                        "epoch %s has two: node %s and node %s",
+                                        e.term(), other, e.node()));
                 limit(byEpoch);
             }
         }
@@ -70,8 +69,10 @@ final class QuorumInvariants {
         OneOrder(QuorumDurability disks) {
             super(
                     "one-order",
-                    "metadata is applied in one order",
-                    "All nodes apply the same records of the metadata log in the same order.");
+                    Message.of("metadata is applied in one order"),
+                    Message.of(
+                            "All nodes apply the same records of the metadata log in the"
+                                    + " same order."));
             this.disks = disks;
         }
 
@@ -84,7 +85,9 @@ final class QuorumInvariants {
                         exempt(
                                 e.atMs(),
                                 new Subject.OfNode(Durability.wiped(e)),
-                                "metadata is not compared for now, because " + disks.whyNot());
+                                Message.of(
+                                        "metadata is not compared for now, because %s",
+                                        disks.whyNot()));
                     }
                 }
                 case Event.MetadataApplied e -> applied(e);
@@ -112,21 +115,20 @@ final class QuorumInvariants {
                     inOrder && same,
                     e.atMs(),
                     new Subject.OfNode(e.node()),
-                    () ->
-                            "node "
-                                    + e.node()
-                                    + " applied offset "
-                                    + e.offset()
-                                    + (inOrder ? "" : " after offset " + before)
-                                    + (same || first == null
-                                            ? ""
-                                            : ", '"
-                                                    + e.words()
-                                                    + "', where node "
-                                                    + first.node
-                                                    + " has '"
-                                                    + first.text
-                                                    + "'"));
+                    () -> {
+                        List<Object> values = new ArrayList<>(List.of(e.node(), e.offset()));
+                        if (!inOrder) {
+                            values.add(String.valueOf(before));
+                        }
+                        if (!same && first != null) {
+                            values.addAll(List.of(e.words(), first.node, first.text));
+                        }
+                        return Message.of(
+                                "node %s applied offset %s"
+                                        + (inOrder ? "" : " after offset %s")
+                                        + (same ? "" : ", '%s', where node %s has '%s'"),
+                                values.toArray());
+                    });
         }
     }
 }

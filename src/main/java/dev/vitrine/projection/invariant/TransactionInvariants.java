@@ -4,6 +4,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.event.TransactionState;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 
 import java.util.List;
 import java.util.Map;
@@ -31,9 +32,10 @@ final class TransactionInvariants {
         OneOutcome() {
             super(
                     "one-outcome",
-                    "a transaction has one outcome",
-                    "When a transaction ends, all its partitions commit it, or all abort it, as"
-                            + " its coordinator has decided.");
+                    Message.of("a transaction has one outcome"),
+                    Message.of(
+                            "When a transaction ends, all its partitions commit it, or all"
+                                    + " abort it, as its coordinator has decided."));
         }
 
         @Override
@@ -78,16 +80,16 @@ final class TransactionInvariants {
                     e.atMs(),
                     new Subject.OfReplica(e.topic(), e.partition(), e.node()),
                     () ->
-                            e.topic()
-                                    + "-"
-                                    + e.partition()
-                                    + " offset "
-                                    + e.transaction().markerOffset()
-                                    + (commits ? " aborts" : " commits")
-                                    + " the transaction of "
-                                    + decision.transactionalId()
-                                    + ", which its coordinator "
-                                    + (commits ? "commits" : "aborts"));
+                            Message.of(
+                                    commits
+                                            ? "%s-%s offset %s aborts the transaction of %s, which"
+                                                    + " its coordinator commits"
+                                            : "%s-%s offset %s commits the transaction of %s, which"
+                                                    + " its coordinator aborts",
+                                    e.topic(),
+                                    e.partition(),
+                                    e.transaction().markerOffset(),
+                                    decision.transactionalId()));
         }
 
         @Override

@@ -22,6 +22,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.TopicsFold;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +43,11 @@ public final class MetricsFold implements Copyable {
     private static final String STATS = "kafka.controller:type=ControllerStats,name=%s";
     private static final String TOPICS = "kafka.server:type=BrokerTopicMetrics,name=%s";
     private static final String NETWORK = "kafka.network:type=RequestMetrics,name=%s";
-    private static final String LAST_SECOND = "in the last whole second";
-    private static final String LAST_MINUTE = "per second, over the last minute";
+    private static final Message LAST_SECOND = Message.of("in the last whole second");
+    private static final Message LAST_MINUTE = Message.of("per second, over the last minute");
 
     /// Kafka's metrics of partitions count these, too.
-    private static final String INTERNAL = ", internal topics included";
+    private static final Message INTERNAL = Message.of(", internal topics included");
 
     private static final long MINUTE_MS = 60_000;
 
@@ -282,7 +283,7 @@ public final class MetricsFold implements Copyable {
     private record Valued(
             String name,
             String mbean,
-            String says,
+            Message says,
             double value,
             String unit,
             Severity severity,
@@ -309,7 +310,9 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "UnderReplicatedPartitions",
                 REPLICA,
-                "partitions with a replica that is not in sync, on all brokers" + INTERNAL,
+                Message.of(
+                        "partitions with a replica that is not in sync, on all brokers%s",
+                        INTERNAL),
                 counts.underReplicated,
                 "",
                 severity(counts.underReplicated, Severity.WARNING),
@@ -318,8 +321,10 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "UnderMinIsrPartitionCount",
                 REPLICA,
-                "partitions where acks=all fails: the ISR is smaller than min.insync.replicas"
-                        + INTERNAL,
+                Message.of(
+                        "partitions where acks=all fails: the ISR is smaller than"
+                                + " min.insync.replicas%s",
+                        INTERNAL),
                 counts.underMinIsr,
                 "",
                 severity(counts.underMinIsr, Severity.BAD),
@@ -328,7 +333,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "OfflinePartitionsCount",
                 CONTROLLER,
-                "partitions without a leader" + INTERNAL,
+                Message.of("partitions without a leader%s", INTERNAL),
                 counts.offline,
                 "",
                 severity(counts.offline, Severity.BAD),
@@ -337,7 +342,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "ActiveControllerCount",
                 CONTROLLER,
-                "the number of active controllers, which should be 1",
+                Message.of("the number of active controllers, which should be 1"),
                 controller.isKnown() ? 1 : 0,
                 "",
                 // While a cluster starts, nothing counts as missing.
@@ -350,7 +355,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "PreferredReplicaImbalanceCount",
                 CONTROLLER,
-                "partitions whose leader is not the preferred one" + INTERNAL,
+                Message.of("partitions whose leader is not the preferred one%s", INTERNAL),
                 counts.imbalanced,
                 "",
                 Severity.PLAIN,
@@ -365,7 +370,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "IsrShrinksPerSec",
                 REPLICA,
-                "partitions that lost an in-sync replica " + LAST_MINUTE,
+                Message.of("partitions that lost an in-sync replica %s", LAST_MINUTE),
                 perSecond(shrinks, nowMs),
                 "/s",
                 Severity.PLAIN,
@@ -374,7 +379,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "IsrExpandsPerSec",
                 REPLICA,
-                "partitions that gained an in-sync replica " + LAST_MINUTE,
+                Message.of("partitions that gained an in-sync replica %s", LAST_MINUTE),
                 perSecond(expands, nowMs),
                 "/s",
                 Severity.PLAIN,
@@ -383,7 +388,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "LeaderElectionRateAndTimeMs",
                 STATS,
-                "partitions that got another leader " + LAST_MINUTE,
+                Message.of("partitions that got another leader %s", LAST_MINUTE),
                 perSecond(elections, nowMs),
                 "/s",
                 Severity.PLAIN,
@@ -393,7 +398,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "UncleanLeaderElectionsPerSec",
                 STATS,
-                "unclean leader elections " + LAST_MINUTE,
+                Message.of("unclean leader elections %s", LAST_MINUTE),
                 uncleanly,
                 "/s",
                 uncleanly > 0 ? Severity.BAD : Severity.PLAIN,
@@ -405,7 +410,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "MessagesInPerSec",
                 TOPICS,
-                "records appended on leaders " + LAST_SECOND + ", without internal topics",
+                Message.of("records appended on leaders %s, without internal topics", LAST_SECOND),
                 last == null ? Metric.UNKNOWN : last.recordsIn(),
                 "/s",
                 Severity.PLAIN,
@@ -414,7 +419,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "BytesInPerSec",
                 TOPICS,
-                "bytes appended on leaders " + LAST_SECOND + ", without internal topics",
+                Message.of("bytes appended on leaders %s, without internal topics", LAST_SECOND),
                 last == null ? Metric.UNKNOWN : last.bytesIn(),
                 "B/s",
                 Severity.PLAIN,
@@ -423,7 +428,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "BytesOutPerSec",
                 TOPICS,
-                "bytes of the records that clients fetched " + LAST_SECOND,
+                Message.of("bytes of the records that clients fetched %s", LAST_SECOND),
                 last == null ? Metric.UNKNOWN : last.bytesOut(),
                 "B/s",
                 Severity.PLAIN,
@@ -432,7 +437,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "RequestsPerSec",
                 NETWORK,
-                "requests of clients, of all kinds, " + LAST_SECOND,
+                Message.of("requests of clients, of all kinds, %s", LAST_SECOND),
                 last == null ? Metric.UNKNOWN : requestsPerSecond,
                 "/s",
                 Severity.PLAIN,
@@ -441,7 +446,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "TotalTimeMs Produce",
                 NETWORK.formatted("TotalTimeMs,request=Produce"),
-                "time to answer a Produce request, 99th percentile " + LAST_SECOND,
+                Message.of("time to answer a Produce request, 99th percentile %s", LAST_SECOND),
                 last == null ? Metric.UNKNOWN : last.produce().p99(),
                 "ms",
                 Severity.PLAIN,
@@ -450,9 +455,10 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "TotalTimeMs Fetch",
                 NETWORK.formatted("TotalTimeMs,request=FetchConsumer"),
-                "time to answer a client's Fetch request, including the wait for records, 99th"
-                        + " percentile "
-                        + LAST_SECOND,
+                Message.of(
+                        "time to answer a client's Fetch request, including the wait"
+                                + " for records, 99th percentile %s",
+                        LAST_SECOND),
                 last == null ? Metric.UNKNOWN : last.fetch().p99(),
                 "ms",
                 Severity.PLAIN,
@@ -471,7 +477,7 @@ public final class MetricsFold implements Copyable {
                     "records-lag-max " + group.name(),
                     "kafka.consumer:type=consumer-fetch-manager-metrics,client-id=*"
                             + " records-lag-max",
-                    "the largest lag of group " + group.name() + " in one partition",
+                    Message.of("the largest lag of group %s in one partition", group.name()),
                     (double) most,
                     "",
                     Severity.PLAIN,
@@ -483,7 +489,7 @@ public final class MetricsFold implements Copyable {
             List<Valued> strip,
             String name,
             String mbean,
-            String says,
+            Message says,
             double value,
             String unit,
             Severity severity,

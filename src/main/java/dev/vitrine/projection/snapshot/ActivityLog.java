@@ -2,6 +2,7 @@ package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.text.Message;
 
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
 public final class ActivityLog implements Copyable {
     private final RingBuffer<ActivityLine> lines = new RingBuffer<>(SnapshotLimits.ACTIVITY_MAX);
 
-    public void emit(long atMs, Severity severity, Subject about, String words) {
+    public void emit(long atMs, Severity severity, Subject about, Message words) {
         lines.add(new ActivityLine(lines.nextSeq(), atMs, severity, words, about));
     }
 

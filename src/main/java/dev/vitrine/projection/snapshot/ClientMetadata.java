@@ -1,6 +1,7 @@
 package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,8 +63,10 @@ public record ClientMetadata(
         }
 
         /// `leader of orders-0`, `its partitions`
-        public String what() {
-            return about == About.LEADER ? "leader of " + id : "its partitions";
+        public Message what() {
+            return about == About.LEADER
+                    ? Message.of("leader of %s", id)
+                    : Message.of("its partitions");
         }
     }
 

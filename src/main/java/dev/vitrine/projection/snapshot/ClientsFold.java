@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,12 +80,14 @@ public final class ClientsFold implements Copyable {
         // A producer that starts again continues its totals.
         client.lost = before == null ? 0 : before.lost;
         clients.put(event.client(), client);
-        String kind = client.produces ? "producer " : "consumer ";
+        Message kind = client.produces ? Message.of("producer ") : Message.of("consumer ");
         activity.emit(
                 event.atMs(),
                 Severity.GOOD,
                 new Subject.OfClient(event.client()),
-                kind + event.client() + " starts on " + String.join(", ", event.topics()));
+                Message.of(
+                        "%s%s starts on %s",
+                        kind, event.client(), String.join(", ", event.topics())));
     }
 
     public void stopped(Event.ClientStopped event) {
@@ -93,7 +96,7 @@ public final class ClientsFold implements Copyable {
             return;
         }
         client.goneAtMs = event.atMs();
-        client.gone = ReasonText.of(event.why());
+        client.gone = ReasonText.message(event.why());
         client.exception =
                 event.why() instanceof Reason.ClientFailed(String exception, String _)
                         ? exception
@@ -102,7 +105,9 @@ public final class ClientsFold implements Copyable {
                 event.atMs(),
                 Severity.WARNING,
                 new Subject.OfClient(event.client()),
-                event.client() + " stopped" + (client.gone.isEmpty() ? "" : ": " + client.gone));
+                client.gone.isEmpty()
+                        ? Message.of("%s stopped", event.client())
+                        : Message.of("%s stopped: %s", event.client(), client.gone));
     }
 
     public void sentToReplica(Event.ReadReplicaNamed event) {
@@ -120,14 +125,9 @@ public final class ClientsFold implements Copyable {
                 event.atMs(),
                 Severity.PLAIN,
                 new Subject.OfClient(event.client()),
-                "broker "
-                        + event.node()
-                        + " sends "
-                        + event.client()
-                        + " to broker "
-                        + event.replica()
-                        + " in its rack to read "
-                        + id);
+                Message.of(
+                        "broker %s sends %s to broker %s in its rack to read %s",
+                        event.node(), event.client(), event.replica(), id));
     }
 
     /// Whether it is a running client of the app.
@@ -207,12 +207,12 @@ public final class ClientsFold implements Copyable {
         Client client = removeConnection(node, connection);
         if (client != null && client.isDisconnected()) {
             client.goneAtMs = atMs;
-            client.gone = "left";
+            client.gone = Message.of("left");
             activity.emit(
                     atMs,
                     Severity.PLAIN,
                     new Subject.OfClient(client.name),
-                    "outside client " + client.name + " left");
+                    Message.of("outside client %s left", client.name));
         }
     }
 
@@ -231,7 +231,7 @@ public final class ClientsFold implements Copyable {
 
     /// While time is paused, a client that disconnects is gone at once. Its node notices that when
     /// time resumes.
-    public void hungUp(Event.ClientHungUp event, String node, boolean isStill) {
+    public void hungUp(Event.ClientHungUp event, Message node, boolean isStill) {
         Wire wire = new Wire(event.node(), event.connection());
         String name = connections.getOrDefault(wire, event.clientId());
         if (name.isEmpty() || isHidden(name)) {
@@ -239,7 +239,7 @@ public final class ClientsFold implements Copyable {
         }
         if (!isStill) {
             if (event.gaveUp()) {
-                emitGaveUp(event.atMs(), name, node, "");
+                emitGaveUp(event.atMs(), name, node, Message.EMPTY);
             }
             return;
         }
@@ -256,20 +256,23 @@ public final class ClientsFold implements Copyable {
         }
         if (event.gaveUp() && !client.gaveUp) {
             client.gaveUp = true;
-            emitGaveUp(event.atMs(), name, node, " while time stood still");
+            emitGaveUp(event.atMs(), name, node, Message.of(" while time stood still"));
         }
         if (client.isDisconnected()) {
             client.goneAtMs = event.atMs();
-            client.gone = client.gaveUp ? "gave up in the pause" : "left in the pause";
+            client.gone =
+                    client.gaveUp
+                            ? Message.of("gave up in the pause")
+                            : Message.of("left in the pause");
         }
     }
 
-    private void emitGaveUp(long atMs, String name, String node, String when) {
+    private void emitGaveUp(long atMs, String name, Message node, Message when) {
         activity.emit(
                 atMs,
                 Severity.WARNING,
                 new Subject.OfClient(name),
-                name + " gave up waiting for " + node + when);
+                Message.of("%s gave up waiting for %s%s", name, node, when));
     }
 
     public void nodeEnded(int node, long atMs) {
@@ -335,7 +338,7 @@ public final class ClientsFold implements Copyable {
         if (known != null) {
             if (!known.inApp && known.goneAtMs != ClientView.HERE) {
                 known.goneAtMs = ClientView.HERE;
-                known.gone = "";
+                known.gone = Message.EMPTY;
                 emitJoined(name, atMs);
             }
             return known;
@@ -347,9 +350,9 @@ public final class ClientsFold implements Copyable {
                         atMs,
                         Severity.WARNING,
                         new Subject.OfCluster(),
-                        "more than "
-                                + SnapshotLimits.CLIENTS_MAX
-                                + " clients: the others are not shown");
+                        Message.of(
+                                "more than %s clients: the others are not shown",
+                                SnapshotLimits.CLIENTS_MAX));
             }
             return null;
         }
@@ -364,7 +367,7 @@ public final class ClientsFold implements Copyable {
                 atMs,
                 Severity.GOOD,
                 new Subject.OfClient(name),
-                "outside client " + name + " joined");
+                Message.of("outside client %s joined", name));
     }
 
     /// Removes clients that left long ago.
@@ -395,7 +398,7 @@ public final class ClientsFold implements Copyable {
         Map<String, String> settings = Map.of();
         String software = "";
         long goneAtMs = ClientView.HERE;
-        String gone = "";
+        Message gone = Message.EMPTY;
         String exception = "";
 
         /// Whether it gave up since its last request that a node received.

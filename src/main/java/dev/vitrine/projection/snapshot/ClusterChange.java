@@ -1,12 +1,14 @@
 package dev.vitrine.projection.snapshot;
 
+import dev.vitrine.text.Message;
+
 import java.util.List;
 
 /// A change in the cluster, with its cause.
 ///
 /// @param seq counts all changes; the newest [SnapshotLimits#CHANGES_MAX] are kept
-/// @param text what happened, a plain sentence without a full stop
-/// @param why the reason in words, up to the setting; empty when none was given
+/// @param message what happened, a plain sentence without a full stop
+/// @param because the reason in words, up to the setting; empty when none was given
 /// @param setting the setting and its value in force that decided it, `name = value`; empty when
 ///   none did
 /// @param cause the number of the change that led to it, [#ROOT] or [#UNKNOWN]
@@ -15,8 +17,8 @@ public record ClusterChange(
         long seq,
         long atMs,
         Kind kind,
-        String text,
-        String why,
+        Message message,
+        Message because,
         String setting,
         Subject about,
         long cause,
@@ -56,21 +58,32 @@ public record ClusterChange(
 
     public ClusterChange causedBy(long seqOfCause) {
         return new ClusterChange(
-                seq, atMs, kind, text, why, setting, about, seqOfCause, otherCauses, effect);
+                seq, atMs, kind, message, because, setting, about, seqOfCause, otherCauses, effect);
     }
 
     public ClusterChange alsoCausedBy(List<Long> others) {
-        return new ClusterChange(seq, atMs, kind, text, why, setting, about, cause, others, effect);
+        return new ClusterChange(
+                seq, atMs, kind, message, because, setting, about, cause, others, effect);
     }
 
     public ClusterChange withEffect(ChangeEffect what) {
         return new ClusterChange(
-                seq, atMs, kind, text, why, setting, about, cause, otherCauses, what);
+                seq, atMs, kind, message, because, setting, about, cause, otherCauses, what);
+    }
+
+    /// What changed, in English.
+    public String text() {
+        return message.toString();
+    }
+
+    /// The reason up to its setting, in English.
+    public String why() {
+        return because.toString();
     }
 
     /// The whole reason in words; empty when none was given.
     public String reason() {
-        return setting.isEmpty() ? why : why + " " + setting;
+        return setting.isEmpty() ? why() : why() + " " + setting;
     }
 
     /// Whether this change is about the subject, or about a part of it.

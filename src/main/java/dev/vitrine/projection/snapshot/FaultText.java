@@ -3,6 +3,7 @@ package dev.vitrine.projection.snapshot;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +12,12 @@ import java.util.function.IntFunction;
 /// What people read about a fault: `the disk of broker 2 is full`. [Fault] has the sentences.
 ///
 /// @param names what a node is called: `broker 2`
-public record FaultText(IntFunction<String> names) {
+public record FaultText(IntFunction<Message> names) {
     /// With the names that nodes have in a snapshot.
     public static FaultText in(Snapshot snapshot) {
         return new FaultText(node -> {
             Snapshot.NodeView view = snapshot.node(node);
-            return (view == null || view.broker() ? "broker " : "controller ") + node;
+            return Message.of(view == null || view.broker() ? "broker %s" : "controller %s", node);
         });
     }
 
@@ -50,7 +51,7 @@ public record FaultText(IntFunction<String> names) {
     }
 
     /// A sentence without its capital letter and full stop.
-    public String of(Fault fault) {
+    public Message of(Fault fault) {
         return fault.description(names).sentence();
     }
 

@@ -4,6 +4,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.FrameTraffic.Swallowed;
+import dev.vitrine.text.Message;
 
 import java.util.List;
 import java.util.TreeMap;
@@ -61,26 +62,24 @@ public final class FrameTrafficFold implements Copyable {
     }
 
     /// Who sent a frame, and to whom: `PRODUCE #17 of checkout to broker 2`.
-    public String text(long frame) {
+    public Message text(long frame) {
         Held waits = parked.get(frame);
         if (waits == null) {
-            return "frame #" + frame;
+            return Message.of("frame #%s", frame);
         }
-        return (waits.isAnswer() ? "the answer to " : "")
-                + Fault.apiName(waits.apiKey())
-                + " #"
-                + frame
-                + " of "
-                + end(waits.from(), waits)
-                + " to "
-                + end(waits.to(), waits);
+        return Message.of(
+                waits.isAnswer() ? "the answer to %s #%s of %s to %s" : "%s #%s of %s to %s",
+                Fault.apiName(waits.apiKey()),
+                frame,
+                end(waits.from(), waits),
+                end(waits.to(), waits));
     }
 
-    private static String end(int end, Held frame) {
+    private static Message end(int end, Held frame) {
         if (end != Event.OUTSIDE) {
-            return "broker " + end;
+            return Message.of("broker %s", end);
         }
-        return frame.client().isEmpty() ? "a client" : frame.client();
+        return frame.client().isEmpty() ? Message.of("a client") : Message.plain(frame.client());
     }
 
     public void movedOn(Event.FrameMovedOn e) {

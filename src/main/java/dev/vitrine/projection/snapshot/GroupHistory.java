@@ -1,6 +1,7 @@
 package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.text.Message;
 
 import java.util.List;
 
@@ -150,7 +151,7 @@ public record GroupHistory(
             String instanceId,
             long joinedMs,
             long leftMs,
-            String why,
+            Message why,
             int epoch,
             List<TopicPartition> target) {
         public boolean isHere() {

@@ -10,6 +10,7 @@ import dev.vitrine.projection.snapshot.GroupHistory.Ownership;
 import dev.vitrine.projection.snapshot.GroupHistory.Rebalance;
 import dev.vitrine.projection.snapshot.GroupHistory.StateSpan;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +101,7 @@ public final class GroupHistoryFold implements Copyable {
                         event.instanceId(),
                         event.atMs(),
                         GroupHistory.NEVER,
-                        "",
+                        Message.EMPTY,
                         generation,
                         List.of()));
     }
@@ -110,7 +111,10 @@ public final class GroupHistoryFold implements Copyable {
         if (!instanceId.isEmpty()) {
             for (MemberPast member : List.copyOf(members.values())) {
                 if (member.isHere() && member.instanceId().equals(instanceId)) {
-                    leaves(member.memberId(), atMs, "its instance " + instanceId + " came back");
+                    leaves(
+                            member.memberId(),
+                            atMs,
+                            Message.of("its instance %s came back", instanceId));
                 }
             }
         }
@@ -118,12 +122,12 @@ public final class GroupHistoryFold implements Copyable {
 
     void left(Event.GroupMemberLeft event) {
         view = null;
-        leaves(event.memberId(), event.atMs(), ReasonText.of(event.why()));
+        leaves(event.memberId(), event.atMs(), ReasonText.message(event.why()));
         ownership.has(event.memberId(), List.of(), List.of());
         ownership.settle(event.atMs());
     }
 
-    private void leaves(String memberId, long atMs, String why) {
+    private void leaves(String memberId, long atMs, Message why) {
         MemberPast member = members.get(memberId);
         if (member != null && member.isHere()) {
             members.put(
@@ -226,12 +230,12 @@ public final class GroupHistoryFold implements Copyable {
                                 "",
                                 GroupHistory.NEVER,
                                 GroupHistory.NEVER,
-                                "",
+                                Message.EMPTY,
                                 event.generation(),
                                 List.of()));
             }
         }
-        gone.forEach(memberId -> leaves(memberId, event.atMs(), ""));
+        gone.forEach(memberId -> leaves(memberId, event.atMs(), Message.EMPTY));
     }
 
     private void classic(

@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -78,15 +79,14 @@ public final class GroupsFold implements Copyable {
                     event.atMs(),
                     settled ? Severity.GOOD : Severity.WARNING,
                     new Subject.OfGroup(event.group()),
-                    "group "
-                            + event.group()
-                            + ": "
-                            + step.state()
-                            + ", generation "
-                            + event.generation()
-                            + ", "
-                            + size
-                            + (size == 1 ? " member" : " members"));
+                    Message.of(
+                            size == 1
+                                    ? "group %s: %s, generation %s, %s member"
+                                    : "group %s: %s, generation %s, %s members",
+                            event.group(),
+                            step.state(),
+                            event.generation(),
+                            size));
         }
     }
 
@@ -107,23 +107,23 @@ public final class GroupsFold implements Copyable {
     public void joined(Event.GroupMemberJoined event, boolean ofApp) {
         past(event.group(), event.atMs()).joined(event, ofApp);
         String name = event.clientId().isEmpty() ? event.memberId() : event.clientId();
-        emit(event.atMs(), Severity.GOOD, event.group(), name + " joined");
+        emit(event.atMs(), Severity.GOOD, event.group(), Message.of("%s joined", name));
     }
 
     public void left(Event.GroupMemberLeft event) {
-        String why = ReasonText.of(event.why());
+        Message why = ReasonText.message(event.why());
         past(event.group(), event.atMs()).left(event);
         emit(
                 event.atMs(),
                 Severity.WARNING,
                 event.group(),
-                name(event.group(), event.memberId())
-                        + " left"
-                        + (why.isEmpty() ? "" : ": " + why));
+                why.isEmpty()
+                        ? Message.of("%s left", name(event.group(), event.memberId()))
+                        : Message.of("%s left: %s", name(event.group(), event.memberId()), why));
     }
 
     public void bumped(Event.GroupEpochBumped event) {
-        emit(event.atMs(), Severity.WARNING, event.group(), "epoch " + event.epoch());
+        emit(event.atMs(), Severity.WARNING, event.group(), Message.of("epoch %s", event.epoch()));
     }
 
     public void targeted(Event.TargetAssignmentComputed event) {
@@ -132,20 +132,22 @@ public final class GroupsFold implements Copyable {
                 event.atMs(),
                 Severity.GOOD,
                 event.group(),
-                event.assignor() + " assigned for epoch " + event.epoch());
+                Message.of("%s assigned for epoch %s", event.assignor(), event.epoch()));
     }
 
     public void reconciled(Event.MemberReconciled event) {
         past(event.group(), event.atMs()).reconciled(event);
         String name = name(event.group(), event.memberId());
         MemberState state = MemberState.of(event);
-        String assigned = " has " + text(event.assigned()) + " in epoch " + event.memberEpoch();
-        String words =
+        Message assigned =
+                Message.of(" has %s in epoch %s", text(event.assigned()), event.memberEpoch());
+        Message words =
                 switch (state) {
                     case UNREVOKED_PARTITIONS ->
-                            name + " must give up " + text(event.pendingRevocation());
-                    case UNRELEASED_PARTITIONS -> name + assigned + " and waits for more";
-                    case STABLE, UNKNOWN -> name + assigned;
+                            Message.of("%s must give up %s", name, text(event.pendingRevocation()));
+                    case UNRELEASED_PARTITIONS ->
+                            Message.of("%s%s and waits for more", name, assigned);
+                    case STABLE, UNKNOWN -> Message.plain(name).then(assigned);
                 };
         Severity severity = state == MemberState.STABLE ? Severity.GOOD : Severity.WARNING;
         emit(event.atMs(), severity, event.group(), words);
@@ -208,8 +210,12 @@ public final class GroupsFold implements Copyable {
         return past;
     }
 
-    private void emit(long atMs, Severity severity, String group, String words) {
-        activity.emit(atMs, severity, new Subject.OfGroup(group), "group " + group + ": " + words);
+    private void emit(long atMs, Severity severity, String group, Message words) {
+        activity.emit(
+                atMs,
+                severity,
+                new Subject.OfGroup(group),
+                Message.of("group %s: %s", group, words));
     }
 
     /// The name of a member, as far as it is known.
@@ -226,11 +232,11 @@ public final class GroupsFold implements Copyable {
     }
 
     /// `orders-0 orders-1`, `nothing`.
-    private static String text(Map<String, List<Integer>> partitions) {
+    private static Message text(Map<String, List<Integer>> partitions) {
         List<String> words = new ArrayList<>();
         partitions.forEach(
                 (topic, numbers) -> numbers.forEach(number -> words.add(topic + "-" + number)));
-        return words.isEmpty() ? "nothing" : String.join(" ", words);
+        return words.isEmpty() ? Message.of("nothing") : Message.plain(String.join(" ", words));
     }
 
     public void committed(Event.OffsetCommitted event) {
@@ -253,14 +259,16 @@ public final class GroupsFold implements Copyable {
                 event.atMs(),
                 Severity.WARNING,
                 new Subject.OfGroup(event.group()),
-                "group "
-                        + event.group()
-                        + " forgets "
-                        + (count == 1 ? "an offset" : count + " offsets")
-                        + " of "
-                        + event.topic()
-                        + ": "
-                        + ReasonText.of(event.why()));
+                count == 1
+                        ? Message.of(
+                                "group %s forgets an offset of %s: %s",
+                                event.group(), event.topic(), ReasonText.message(event.why()))
+                        : Message.of(
+                                "group %s forgets %s offsets of %s: %s",
+                                event.group(),
+                                count,
+                                event.topic(),
+                                ReasonText.message(event.why())));
     }
 
     public void deleted(Event.GroupDeleted event) {
@@ -270,7 +278,9 @@ public final class GroupsFold implements Copyable {
                     event.atMs(),
                     Severity.WARNING,
                     new Subject.OfGroup(event.group()),
-                    "group " + event.group() + " is gone: " + ReasonText.of(event.why()));
+                    Message.of(
+                            "group %s is gone: %s",
+                            event.group(), ReasonText.message(event.why())));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.vitrine.projection.snapshot;
 
+import dev.vitrine.text.Message;
+
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +25,7 @@ public record Metrics(List<Metric> now, List<Second> seconds, List<Second> spans
     public record Metric(
             String name,
             String mbean,
-            String says,
+            Message says,
             double value,
             String unit,
             Snapshot.Severity severity,

@@ -9,6 +9,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Timeline.LifeChange;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ public final class NodesFold implements Copyable {
                 event.atMs(),
                 Severity.GOOD,
                 new Subject.OfNode(event.node()),
-                text(event.node()) + (before == null ? " started" : " is back"));
+                Message.of(before == null ? "%s started" : "%s is back", text(event.node())));
     }
 
     public void paused(Event.NodePaused event) {
@@ -88,7 +89,11 @@ public final class NodesFold implements Copyable {
     /// @param fault null when this release does not know it
     public void faultInjected(Event.FaultInjected event, @Nullable Fault fault) {
         if (fault == null) {
-            activity.emit(event.atMs(), Severity.WARNING, new Subject.OfCluster(), event.words());
+            activity.emit(
+                    event.atMs(),
+                    Severity.WARNING,
+                    new Subject.OfCluster(),
+                    Message.plain(event.words()));
             return;
         }
         if (fault instanceof Fault.OfMachine ofMachine) {
@@ -119,7 +124,7 @@ public final class NodesFold implements Copyable {
                 event.atMs(),
                 Severity.WARNING,
                 new Subject.OfNode(event.node()),
-                text(event.node()) + " hands over and stops");
+                Message.of("%s hands over and stops", text(event.node())));
     }
 
     public void ended(Event.NodeEnded event) {
@@ -131,13 +136,14 @@ public final class NodesFold implements Copyable {
                     case DISK_FAILED -> NodeState.DISK_FAILED;
                     case FAILED -> NodeState.FAILED;
                 };
-        String how =
+        Message how =
                 switch (event.ending()) {
-                    case STOPPED -> " stopped";
-                    case KILLED -> " was killed";
-                    case POWER_LOST -> " lost power: what was not flushed is gone";
-                    case DISK_FAILED -> " stopped because its disk failed: " + event.detail();
-                    case FAILED -> " failed: " + event.detail();
+                    case STOPPED -> Message.of(" stopped");
+                    case KILLED -> Message.of(" was killed");
+                    case POWER_LOST -> Message.of(" lost power: what was not flushed is gone");
+                    case DISK_FAILED ->
+                            Message.of(" stopped because its disk failed: %s", event.detail());
+                    case FAILED -> Message.of(" failed: %s", event.detail());
                 };
         live(event.node(), event.atMs(), state);
         become(event.node(), state, event.atMs(), event.detail());
@@ -148,7 +154,7 @@ public final class NodesFold implements Copyable {
                 event.atMs(),
                 event.ending() == Event.Ending.STOPPED ? Severity.WARNING : Severity.BAD,
                 new Subject.OfNode(event.node()),
-                text(event.node()) + how);
+                text(event.node()).then(how));
     }
 
     public void quorumRoleTaken(Event.QuorumRoleTaken event) {
@@ -165,7 +171,9 @@ public final class NodesFold implements Copyable {
                     event.atMs(),
                     Severity.PLAIN,
                     new Subject.OfNode(event.node()),
-                    text(event.node()) + " is a candidate for controller in epoch " + event.term());
+                    Message.of(
+                            "%s is a candidate for controller in epoch %s",
+                            text(event.node()), event.term()));
         }
     }
 
@@ -178,7 +186,7 @@ public final class NodesFold implements Copyable {
                 event.atMs(),
                 Severity.GOOD,
                 new Subject.OfNode(event.node()),
-                text(event.node()) + " is the controller, epoch " + event.term());
+                Message.of("%s is the controller, epoch %s", text(event.node()), event.term()));
     }
 
     public void metadataApplied(Event.MetadataApplied event) {
@@ -216,8 +224,8 @@ public final class NodesFold implements Copyable {
                 event.fenced() ? Severity.WARNING : Severity.GOOD,
                 new Subject.OfNode(event.broker()),
                 event.fenced()
-                        ? "the controller fences " + text(event.broker())
-                        : text(event.broker()) + " joined the cluster");
+                        ? Message.of("the controller fences %s", text(event.broker()))
+                        : Message.of("%s joined the cluster", text(event.broker())));
     }
 
     public void unregistered(Event.BrokerUnregistered event) {
@@ -235,7 +243,7 @@ public final class NodesFold implements Copyable {
                 event.atMs(),
                 Severity.WARNING,
                 new Subject.OfNode(event.broker()),
-                text(event.broker()) + " is no longer registered");
+                Message.of("%s is no longer registered", text(event.broker())));
     }
 
     /// A cluster's initial levels get no activity line.
@@ -249,7 +257,9 @@ public final class NodesFold implements Copyable {
                     event.atMs(),
                     Severity.PLAIN,
                     new Subject.OfCluster(),
-                    event.feature() + (event.level() == 0 ? " is off" : " = " + event.level()));
+                    event.level() == 0
+                            ? Message.of("%s is off", event.feature())
+                            : Message.of("%s = %s", event.feature(), event.level()));
         }
     }
 
@@ -257,9 +267,9 @@ public final class NodesFold implements Copyable {
         return controller;
     }
 
-    public String text(int node) {
+    public Message text(int node) {
         NodeView view = nodes.get(node);
-        return (view == null || view.broker() ? "broker " : "controller ") + node;
+        return Message.of(view == null || view.broker() ? "broker %s" : "controller %s", node);
     }
 
     public List<NodeView> view() {

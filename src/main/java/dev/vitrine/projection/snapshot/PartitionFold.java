@@ -6,6 +6,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -84,23 +85,26 @@ final class PartitionFold implements Copyable {
     private void emit(Event.PartitionChanged now, ActivityLog activity) {
         Subject about = new Subject.OfPartition(now.topic(), now.partition());
         if (now.leader() != leader) {
-            String who = now.leader() < 0 ? " has no leader" : " is led by broker " + now.leader();
+            Message who =
+                    now.leader() < 0
+                            ? Message.of(" has no leader")
+                            : Message.of(" is led by broker %s", now.leader());
             activity.emit(
                     now.atMs(),
                     now.leader() < 0 ? Severity.BAD : Severity.GOOD,
                     about,
-                    id + who + ", epoch " + now.leaderEpoch());
+                    Message.of("%s%s, epoch %s", id, who, now.leaderEpoch()));
         }
-        String moving = moving(now.addingReplicas(), now.removingReplicas());
+        Message moving = moving(now.addingReplicas(), now.removingReplicas());
         if (!moving.equals(moving(adding, removing))) {
             activity.emit(
                     now.atMs(),
                     Severity.PLAIN,
                     about,
-                    id
-                            + (moving.isEmpty()
-                                    ? " has replicas on brokers " + numbers(now.replicas())
-                                    : " moves: " + moving));
+                    moving.isEmpty()
+                            ? Message.of(
+                                    "%s has replicas on brokers %s", id, numbers(now.replicas()))
+                            : Message.of("%s moves: %s", id, moving));
         }
         if (!now.isr().equals(isr)) {
             boolean shrinks = now.isr().size() < isr.size();
@@ -108,33 +112,33 @@ final class PartitionFold implements Copyable {
                     now.atMs(),
                     shrinks ? Severity.WARNING : Severity.GOOD,
                     about,
-                    id + " in sync: " + numbers(now.isr()));
+                    Message.of("%s in sync: %s", id, numbers(now.isr())));
         }
         if (!now.elr().equals(elr)) {
             activity.emit(
                     now.atMs(),
                     Severity.PLAIN,
                     about,
-                    id + " eligible leader replicas: " + numbers(now.elr()));
+                    Message.of("%s eligible leader replicas: %s", id, numbers(now.elr())));
         }
     }
 
     /// Which replicas are added and removed; empty when there are none.
-    private static String moving(List<Integer> coming, List<Integer> going) {
-        List<String> parts = new ArrayList<>();
+    private static Message moving(List<Integer> coming, List<Integer> going) {
+        List<Message> parts = new ArrayList<>();
         if (!coming.isEmpty()) {
-            parts.add("adding " + numbers(coming));
+            parts.add(Message.of("adding %s", numbers(coming)));
         }
         if (!going.isEmpty()) {
-            parts.add("removing " + numbers(going));
+            parts.add(Message.of("removing %s", numbers(going)));
         }
-        return String.join(", ", parts);
+        return Message.join(", ", parts);
     }
 
-    private static String numbers(List<Integer> ids) {
+    private static Message numbers(List<Integer> ids) {
         return ids.isEmpty()
-                ? "nobody"
-                : String.join(", ", ids.stream().map(String::valueOf).toList());
+                ? Message.of("nobody")
+                : Message.plain(String.join(", ", ids.stream().map(String::valueOf).toList()));
     }
 
     ReplicaFold replica(int node) {

@@ -5,6 +5,7 @@ import dev.vitrine.event.Event.QuorumRole;
 import dev.vitrine.event.ReasonText;
 import dev.vitrine.projection.snapshot.QuorumStatus.Ballot;
 import dev.vitrine.projection.snapshot.QuorumStatus.Member;
+import dev.vitrine.text.Message;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class QuorumFold implements Copyable {
                         true,
                         e.controller() ? QuorumRole.UNATTACHED : QuorumRole.OBSERVER,
                         0,
-                        "",
+                        Message.EMPTY,
                         QuorumStatus.UNKNOWN,
                         QuorumStatus.UNKNOWN,
                         QuorumStatus.UNKNOWN,
@@ -116,7 +117,7 @@ public final class QuorumFold implements Copyable {
                                 false,
                                 m.voter() ? QuorumRole.UNATTACHED : QuorumRole.OBSERVER,
                                 m.epoch(),
-                                "",
+                                Message.EMPTY,
                                 m.logEndOffset(),
                                 m.highWatermark(),
                                 m.appliedOffset(),
@@ -137,7 +138,7 @@ public final class QuorumFold implements Copyable {
                                 m.up(),
                                 e.role(),
                                 e.term(),
-                                ReasonText.of(e.why()),
+                                ReasonText.message(e.why()),
                                 m.logEndOffset(),
                                 m.highWatermark(),
                                 m.appliedOffset(),

@@ -1,6 +1,7 @@
 package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.Event.QuorumRole;
+import dev.vitrine.text.Message;
 
 import java.util.List;
 
@@ -30,7 +31,7 @@ public record QuorumStatus(
             boolean up,
             QuorumRole role,
             int epoch,
-            String why,
+            Message why,
             long logEndOffset,
             long highWatermark,
             long appliedOffset,

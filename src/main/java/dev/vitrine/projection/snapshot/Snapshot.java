@@ -469,7 +469,7 @@ public record Snapshot(
             Map<String, String> settings,
             String software,
             long goneAtMs,
-            String gone,
+            dev.vitrine.text.Message gone,
             String exception,
             List<Link> links,
             @Nullable Produced produced,
@@ -671,7 +671,16 @@ public record Snapshot(
     ///
     /// @param seq grows by one a line over the whole run, so that a line keeps its identity
     public record ActivityLine(
-            long seq, long atMs, Severity severity, String text, Subject about) {}
+            long seq,
+            long atMs,
+            Severity severity,
+            dev.vitrine.text.Message message,
+            Subject about) {
+        /// The line in English.
+        public String text() {
+            return message.toString();
+        }
+    }
 
     public enum Severity {
         /// Neither good nor bad.

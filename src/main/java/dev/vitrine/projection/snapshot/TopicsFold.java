@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,7 @@ public final class TopicsFold implements Copyable {
                         event.atMs(),
                         Severity.GOOD,
                         new Subject.OfTopic(event.topic()),
-                        "topic " + event.topic() + " is created");
+                        Message.of("topic %s is created", event.topic()));
             }
         }
         topic.idAtNode.put(event.node(), event.topicId());
@@ -95,7 +96,10 @@ public final class TopicsFold implements Copyable {
         if (isNews && rejected.size() < SnapshotLimits.MISSING_TOPICS_MAX) {
             rejected.put(event.topic(), ReasonText.of(event.why()));
             activity.emit(
-                    event.atMs(), Severity.BAD, new Subject.OfTopic(event.topic()), event.text());
+                    event.atMs(),
+                    Severity.BAD,
+                    new Subject.OfTopic(event.topic()),
+                    event.message());
         }
     }
 
@@ -121,7 +125,7 @@ public final class TopicsFold implements Copyable {
                 event.atMs(),
                 Severity.WARNING,
                 new Subject.OfTopic(event.topic()),
-                "topic " + event.topic() + " is deleted");
+                Message.of("topic %s is deleted", event.topic()));
     }
 
     public void configChanged(Event.ConfigChanged event) {
@@ -148,10 +152,9 @@ public final class TopicsFold implements Copyable {
                 event.atMs(),
                 Severity.PLAIN,
                 new Subject.OfTopic(topic.name),
-                topic.name
-                        + ": "
-                        + event.key()
-                        + (value == null ? " is back to its default" : " = " + value));
+                value == null
+                        ? Message.of("%s: %s is back to its default", topic.name, event.key())
+                        : Message.of("%s: %s = %s", topic.name, event.key(), value));
     }
 
     public void partitionChanged(Event.PartitionChanged event) {
@@ -216,12 +219,10 @@ public final class TopicsFold implements Copyable {
                 event.partition(),
                 event.node(),
                 event.atMs(),
-                " ignores a duplicate batch in ",
-                ": offsets "
-                        + event.baseOffset()
-                        + " to "
-                        + event.lastOffset()
-                        + " are already stored");
+                Message.of(" ignores a duplicate batch in "),
+                Message.of(
+                        ": offsets %s to %s are already stored",
+                        event.baseOffset(), event.lastOffset()));
     }
 
     public void highWatermarkMoved(Event.HighWatermarkMoved event) {
@@ -262,14 +263,12 @@ public final class TopicsFold implements Copyable {
                     event.atMs(),
                     Severity.WARNING,
                     new Subject.OfReplica(event.topic(), event.partition(), event.node()),
-                    nodes.text(event.node())
-                            + " truncates "
-                            + partition.id()
-                            + " to "
-                            + event.toOffset()
-                            + ": "
-                            + count(count)
-                            + " gone");
+                    Message.of(
+                            "%s truncates %s to %s: %s gone",
+                            nodes.text(event.node()),
+                            partition.id(),
+                            event.toOffset(),
+                            count(count)));
         }
     }
 
@@ -279,8 +278,8 @@ public final class TopicsFold implements Copyable {
                 event.partition(),
                 event.node(),
                 event.atMs(),
-                " deletes offsets " + event.baseOffset() + " to " + event.lastOffset() + " of ",
-                ": " + ReasonText.of(event.why()));
+                Message.of(" deletes offsets %s to %s of ", event.baseOffset(), event.lastOffset()),
+                Message.of(": %s", ReasonText.message(event.why())));
     }
 
     public void compacted(Event.LogCompacted event) {
@@ -294,25 +293,23 @@ public final class TopicsFold implements Copyable {
                 event.partition(),
                 event.node(),
                 event.atMs(),
-                " compacts ",
-                " up to offset "
-                        + event.toOffset()
-                        + ": from "
-                        + event.bytesBefore()
-                        + " to "
-                        + event.bytesAfter()
-                        + " bytes");
+                Message.of(" compacts "),
+                Message.of(
+                        " up to offset %s: from %s to %s bytes",
+                        event.toOffset(), event.bytesBefore(), event.bytesAfter()));
     }
 
     private void emitOfReplica(
-            String name, int index, int node, long atMs, String does, String detail) {
+            String name, int index, int node, long atMs, Message does, Message detail) {
         Topic topic = topics.get(name);
         if (topic != null && !topic.isInternal()) {
             activity.emit(
                     atMs,
                     Severity.PLAIN,
                     new Subject.OfReplica(name, index, node),
-                    nodes.text(node) + does + topic.partition(index).id() + detail);
+                    Message.of(
+                            "%s%s%s%s",
+                            nodes.text(node), does, topic.partition(index).id(), detail));
         }
     }
 
@@ -350,17 +347,13 @@ public final class TopicsFold implements Copyable {
                 event.atMs(),
                 Severity.BAD,
                 new Subject.OfPartition(event.topic(), event.partition()),
-                partition.id()
-                        + ": "
-                        + count(range.size())
-                        + " of "
-                        + event.client()
-                        + " acknowledged and LOST, from "
-                        + event.baseOffset());
+                Message.of(
+                        "%s: %s of %s acknowledged and LOST, from %s",
+                        partition.id(), count(range.size()), event.client(), event.baseOffset()));
     }
 
-    private static String count(long records) {
-        return records + (records == 1 ? " record" : " records");
+    private static Message count(long records) {
+        return Message.of(records == 1 ? "%s record" : "%s records", records);
     }
 
     private void change(String topicName, int number, int node, Consumer<ReplicaFold> change) {

@@ -6,6 +6,7 @@ import dev.vitrine.event.ReasonText;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.TransactionView.Step;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -63,10 +64,9 @@ public final class TransactionsFold implements Copyable {
                     event.atMs(),
                     Severity.WARNING,
                     new Subject.OfNode(event.node()),
-                    "the transaction of "
-                            + event.transactionalId()
-                            + " is aborted: "
-                            + ReasonText.of(event.why()));
+                    Message.of(
+                            "the transaction of %s is aborted: %s",
+                            event.transactionalId(), ReasonText.message(event.why())));
         }
     }
 

@@ -1,11 +1,13 @@
 package dev.vitrine.ui.action;
 
 import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultDescription;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.text.Message;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.Undo;
@@ -22,11 +24,13 @@ public record FaultActions(CurrentSession current) {
             current.command(now -> now.apply(fault));
             return;
         }
-        current.command(now -> now.apply(fault), new Undo.Step(description.undone(), back(fault)));
+        current.command(
+                now -> now.apply(fault),
+                new Undo.Step(sentence(description.undone()), back(fault)));
     }
 
     private static FaultDescription describe(Fault fault) {
-        return fault.description(node -> say("broker %s", node));
+        return fault.description(node -> Message.plain(say("broker %s", node)));
     }
 
     /// What undoes a fault that is not in effect yet.
@@ -64,7 +68,7 @@ public record FaultActions(CurrentSession current) {
         List<Fault> others = before.stream().filter(each -> !each.equals(fault)).toList();
         current.command(
                 now -> restore(now, others),
-                new Undo.Step(describe(end).undone(), now -> restore(now, before)));
+                new Undo.Step(sentence(describe(end).undone()), now -> restore(now, before)));
     }
 
     /// Ends the faults in effect that are not wanted, and applies those wanted that are missing.

@@ -91,7 +91,7 @@ public final class DatedStage implements DrawingSource {
             double left = right + MARGIN;
             String words =
                     drawing.fit(
-                            sentence(last.text()), box.right() - MARGIN - left, TextStyle.TITLE);
+                            sentence(last.message()), box.right() - MARGIN - left, TextStyle.TITLE);
             drawing.label(left, box.centreY(), words, TextStyle.TITLE, ink(last), panel);
         }
     }

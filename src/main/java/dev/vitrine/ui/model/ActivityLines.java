@@ -81,7 +81,7 @@ public final class ActivityLines {
         shown.setPredicate(line ->
                 (!onlyTrouble || isTrouble(line))
                         && (sought.isEmpty()
-                                || sentence(line.text())
+                                || sentence(line.message())
                                         .toLowerCase(Locale.ROOT)
                                         .contains(sought)));
     }

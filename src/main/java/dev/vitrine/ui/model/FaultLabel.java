@@ -46,7 +46,7 @@ public record FaultLabel(String id, String badge, String shortBadge, Detail deta
                             say("SLOW DISK"),
                             row(say("Disk"), say("slow"), say("a write takes %s ms", ms)));
             case Fault.Skew(int _, long ms) -> {
-                String duration = Fault.Skew.duration(ms);
+                String duration = Fault.Skew.duration(ms).toString();
                 yield new FaultLabel(
                         "clock-",
                         say("CLOCK %s%s", ms > 0 ? "+" : "−", duration),

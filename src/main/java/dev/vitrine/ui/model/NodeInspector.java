@@ -1,7 +1,6 @@
 package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
@@ -35,7 +34,7 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
                         say("for %s", NumberFormats.duration(nowMs - node.sinceMs())),
                         node.isUp() ? Severity.PLAIN : Severity.BAD));
         if (!node.detail().isEmpty()) {
-            details.add(new Detail(say("Why"), sentence(node.detail()), "", Severity.BAD));
+            details.add(new Detail(say("Why"), node.detail(), "", Severity.BAD));
         }
         FaultLabel.allOf(node.faults()).forEach(label -> details.add(label.detail()));
         details.add(Detail.of(say("Roles"), roles(node)));

@@ -3,6 +3,7 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.text.Texts.sentence;
 
+import dev.vitrine.text.Message;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.BuildInfo;
 import dev.vitrine.ui.model.Limits;
@@ -86,7 +87,10 @@ public final class AboutSheet extends Sheet {
             Label of =
                     PanelParts.live(
                             new Label(),
-                            () -> sentence(limit.of()) + "; " + sentence(limit.beyond()));
+                            () ->
+                                    sentence(Message.of(limit.of()))
+                                            + "; "
+                                            + sentence(Message.of(limit.beyond())));
             of.setWrapText(true);
             grid.addRow(row++, amount, of);
         }

@@ -154,7 +154,7 @@ public final class ActivityPanel extends BorderPane {
             time.setText(story.time(line));
             date.setText(story.date(line));
             mark.setText(mark(line.severity()));
-            text.setText(sentence(line.text()));
+            text.setText(sentence(line.message()));
             why.setText(say("Why?"));
             moment.setText(say("Go there"));
             moment.getTooltip().setText(say("Show this moment of the run (Shift Enter)"));
@@ -164,7 +164,9 @@ public final class ActivityPanel extends BorderPane {
             }
             setGraphic(row);
             setAccessibleText(
-                    say("%s %s, at %s", story.time(line), sentence(line.text()), story.date(line)));
+                    say(
+                            "%s %s, at %s",
+                            story.time(line), sentence(line.message()), story.date(line)));
         }
 
         /// Colour alone must not carry meaning, so each severity has a sign.

@@ -134,7 +134,7 @@ public final class CurrentSession {
                         step.back().accept(on);
                         return step.text();
                     },
-                    text -> notifications.info(say("Undone: %s.", sentence(text))));
+                    text -> notifications.info(say("Undone: %s.", text)));
         }
     }
 

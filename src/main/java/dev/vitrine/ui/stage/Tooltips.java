@@ -56,7 +56,7 @@ final class Tooltips {
         if (!node.rack().isEmpty()) {
             tip.append(say(", rack ")).append(node.rack());
         }
-        return node.detail().isEmpty() ? tip.toString() : tip + "\n" + sentence(node.detail());
+        return node.detail().isEmpty() ? tip.toString() : tip + "\n" + node.detail();
     }
 
     /// The state of a node in lower case: `power lost`.

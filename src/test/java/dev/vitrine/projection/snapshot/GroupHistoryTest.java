@@ -273,7 +273,7 @@ class GroupHistoryTest {
         assertThat(past().rebalances().getLast().unownedMs()).isEqualTo(3 * 100 + 3 * 30);
         MemberPast a = past().members().getFirst();
         assertThat(a.isHere()).isFalse();
-        assertThat(a.why()).isEqualTo("it left");
+        assertThat(a.why().toString()).isEqualTo("it left");
         assertThat(a.leftMs()).isEqualTo(2_070);
     }
 
@@ -393,7 +393,8 @@ class GroupHistoryTest {
         requests("SyncGroup", "a");
 
         assertThat(told(0)).isEqualTo("a-1 OWNED 1000+2000, a-2 OWNED 3000");
-        assertThat(past().members().getFirst().why()).isEqualTo("its instance a came back");
+        assertThat(past().members().getFirst().why().toString())
+                .isEqualTo("its instance a came back");
         assertThat(rebalances).extracting(Rebalance::syncGroups).containsExactly(1);
         assertThat(past().rebalances()).isEqualTo(rebalances);
         assertThat(past().unownedMs(now)).isZero();

@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Diagnostics;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Message;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawnElement;
@@ -197,8 +198,8 @@ final class DiagnosticsElementsTest {
                             seq,
                             0,
                             ClusterChange.Kind.CONFIG,
-                            "change " + seq,
-                            "",
+                            Message.of("change %s", seq),
+                            Message.EMPTY,
                             "",
                             new Subject.OfCluster(),
                             seq == 0 ? ClusterChange.ROOT : seq - 1,

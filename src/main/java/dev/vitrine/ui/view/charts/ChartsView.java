@@ -290,7 +290,7 @@ public final class ChartsView implements View {
                     case LEADER -> say("leaders change");
                     case IN_SYNC -> say("in-sync replicas change");
                     case FENCING -> "fencing";
-                    default -> sentence(of.text());
+                    default -> sentence(of.message());
                 };
         return new Pin(of.atMs(), of.seq(), rank(of), words);
     }

@@ -72,7 +72,7 @@ public final class ChecksView implements View {
                         checks.stream()
                                         .mapToDouble(c ->
                                                 canvas.drawing.width(
-                                                        sentence(c.name()), TextStyle.STRONG))
+                                                        sentence(c.title()), TextStyle.STRONG))
                                         .max()
                                         .orElse(0)
                                 + 16);
@@ -107,7 +107,7 @@ public final class ChecksView implements View {
             canvas.badge(x, y, state, Ink.DANGER_TEXT, Ink.DANGER);
         }
         x += STATE;
-        canvas.text(x, y, nameWidth - 8, sentence(result.name()), TextStyle.STRONG, Ink.TEXT);
+        canvas.text(x, y, nameWidth - 8, sentence(result.title()), TextStyle.STRONG, Ink.TEXT);
         x += nameWidth;
         String count = count(canvas, result);
         double countWidth = Math.min(COUNT, canvas.drawing.width(count, TextStyle.SMALL));
@@ -128,9 +128,9 @@ public final class ChecksView implements View {
         canvas.element(
                 "check-" + result.id(),
                 DrawnElement.Role.NOTE,
-                sentence(result.name()),
+                sentence(result.title()),
                 result.holds() ? result.checked() == 0 ? "NOT_CHECKED" : "HOLDS" : "VIOLATED",
-                sentence(result.name())
+                sentence(result.title())
                         + ": "
                         + state
                         + "\n"
@@ -162,13 +162,14 @@ public final class ChecksView implements View {
     private static Line line(TextCanvas canvas, Violation violation) {
         String ago = say("%s ago", NumberFormats.duration(canvas.input.nowMs() - violation.atMs()));
         return new Line(
-                "violation-", "VIOLATION", sentence(violation.text()), ago, violation.about());
+                "violation-", "VIOLATION", sentence(violation.message()), ago, violation.about());
     }
 
     private static Line line(TextCanvas canvas, Exempt exempt) {
         String since =
                 say("for %s", NumberFormats.duration(canvas.input.nowMs() - exempt.sinceMs()));
-        return new Line("exempt-", "NOT_CHECKED", sentence(exempt.text()), since, exempt.about());
+        return new Line(
+                "exempt-", "NOT_CHECKED", sentence(exempt.message()), since, exempt.about());
     }
 
     private static void draw(
@@ -185,7 +186,7 @@ public final class ChecksView implements View {
                 DrawnElement.Role.NOTE,
                 line.text,
                 line.state,
-                sentence(result.name()) + ", " + line.when + ":\n" + line.text,
+                sentence(result.title()) + ", " + line.when + ":\n" + line.text,
                 box,
                 subject);
     }

@@ -214,7 +214,7 @@ final class TimelineDrawing {
             tip.append(tip.isEmpty() ? "" : "\n")
                     .append(axis.exactTime(line.atMs()))
                     .append("  ")
-                    .append(sentence(line.text()));
+                    .append(sentence(line.message()));
         }
         if (lines.size() > TIP_LINES_MAX) {
             tip.append(say("\nand ")).append(lines.size() - TIP_LINES_MAX).append(say(" more"));

@@ -234,7 +234,7 @@ final class TransactionRow {
             tip += "\n" + text(step.partitions());
         }
         if (!step.why().equals(Reason.NONE)) {
-            tip += say("\nBecause ") + sentence(ReasonText.of(step.why()));
+            tip += say("\nBecause ") + sentence(ReasonText.message(step.why()));
         }
         return tip;
     }
