@@ -19,7 +19,7 @@ final class LanguageOption {
             names = {"--language", "--lang"},
             paramLabel = "CODE",
             description =
-                    "The language of the lesson, as two letters (default: the system's language)."
+                    "The language of the lesson, like de or pt-BR (default: the system's language)."
                             + " Texts without a translation stay in English.")
     private @Nullable String language;
 

@@ -87,7 +87,7 @@ public final class Texts {
 
     /// Changes the language of all texts from now on.
     ///
-    /// @param code two letters
+    /// @param code a tag such as `de` or `pt-BR`
     /// @param translations of what [#say] gets, by the English text; texts without one stay English
     /// @param sentences those of what [#sentence] gets
     /// @return replaces a text that [#say] gave out without values by the same one in the new
@@ -96,7 +96,7 @@ public final class Texts {
             String code, Map<String, String> translations, Map<String, String> sentences) {
         IdentityHashMap<String, String> shown = new IdentityHashMap<>();
         language.said().forEach((english, text) -> shown.put(text, english));
-        language = new Language(Locale.of(code), translations, sentences);
+        language = new Language(Locale.forLanguageTag(code), translations, sentences);
         return text -> {
             String english = shown.get(text);
             return english == null ? text : say(english);

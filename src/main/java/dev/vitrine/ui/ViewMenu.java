@@ -122,8 +122,8 @@ final class ViewMenu {
 
     /// A language's name in that language: `Lessons: Deutsch`.
     private static String inItself(String language) {
-        Locale locale = Locale.of(language);
-        return say("Lessons: %s", locale.getDisplayLanguage(locale));
+        Locale locale = Locale.forLanguageTag(language);
+        return say("Lessons: %s", locale.getDisplayName(locale));
     }
 
     private static MenuItem item(String text, Runnable action) {

@@ -147,6 +147,14 @@ final class TextsTest {
     }
 
     @Test
+    void regionOfALanguageDecidesHowNumbersAreWritten() {
+        Texts.use("de-CH", Map.of(), Map.of());
+
+        assertThat(Texts.locale().getCountry()).isEqualTo("CH");
+        assertThat(Texts.decimalPoint()).isEqualTo('.');
+    }
+
+    @Test
     void translationCanChangeTheOrderOfValues() {
         Texts.use("de", Map.of("%s of %s", "%2$s: %1$s"), Map.of());
 

@@ -77,7 +77,7 @@ public final class LessonLibrary {
     /// The terms that a lesson introduces while its file has this text.
     private record Introduced(String text, List<Term> terms) {}
 
-    /// @param language two letters; texts without a translation stay in English
+    /// @param language a tag such as `de` or `pt-BR`; texts without a translation stay in English
     public LessonLibrary(Path folder, String language) {
         this.folder = folder;
         this.language = language;
@@ -93,8 +93,19 @@ public final class LessonLibrary {
 
     /// The language of the system if there are lessons in it, otherwise English.
     public static String ofSystem() {
-        String wanted = Locale.getDefault().getLanguage();
-        return shipped(ENGLISH).languages().contains(wanted) ? wanted : ENGLISH;
+        return shipped(ENGLISH).languageFor(Locale.getDefault());
+    }
+
+    /// The available language that fits a locale best: `pt-BR` before `pt`, and English last.
+    String languageFor(Locale locale) {
+        List<String> available = languages();
+        String language = locale.getLanguage();
+        String script = language + "-" + locale.getScript();
+        String region = "-" + locale.getCountry();
+        return Stream.of(script + region, script, language + region, language)
+                .filter(available::contains)
+                .findFirst()
+                .orElse(ENGLISH);
     }
 
     public LessonLibrary in(String other) {
@@ -109,10 +120,11 @@ public final class LessonLibrary {
         return language;
     }
 
-    /// Whether a folder is named after a language. Its files translate the files with the same
-    /// names in the folder above.
+    /// Whether a folder is named after a language: `de`, `pt-BR` or `zh-Hant`. Its files translate
+    /// the files with the same names in the folder above.
     static boolean isLanguage(Path folder) {
-        return String.valueOf(folder.getFileName()).matches("[a-z]{2}");
+        return String.valueOf(folder.getFileName())
+                .matches("[a-z]{2}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-[0-9]{3})?");
     }
 
     /// The available languages, English first.

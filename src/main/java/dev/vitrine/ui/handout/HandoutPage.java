@@ -38,7 +38,7 @@ public final class HandoutPage {
 
     /// @param transcript of a run that was played to its end
     /// @param glossary explains the terms, in the language of the lesson
-    /// @param language two letters
+    /// @param language a tag such as `de` or `pt-BR`
     public static String of(
             Lesson lesson, LessonTranscript transcript, Glossary glossary, String language) {
         return new HandoutPage(lesson, transcript.steps(), glossary).page(language);

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -34,6 +35,22 @@ final class LessonLibraryTest {
         assertThat(shipped.course().lessons())
                 .doesNotHaveDuplicates()
                 .containsExactlyElementsOf(shipped.ids());
+    }
+
+    @Test
+    void folderOfALanguageCanNameARegionOrAScript(@TempDir Path folder) throws IOException {
+        for (String name : List.of("pt", "pt-BR", "zh-Hant", "my-notes")) {
+            Files.createDirectory(folder.resolve(name));
+        }
+        Files.writeString(folder.resolve("pt-BR/sentences.json"), "{ \"nobody\": \"ninguém\" }");
+        LessonLibrary library = new LessonLibrary(folder, LessonLibrary.ENGLISH);
+
+        assertThat(library.languages()).containsExactlyInAnyOrder("en", "pt", "pt-BR", "zh-Hant");
+        assertThat(library.in("pt-BR").sentences()).containsEntry("nobody", "ninguém");
+        assertThat(
+                        Stream.of("pt-BR", "pt-PT", "zh-Hant-TW", "fr-FR")
+                                .map(tag -> library.languageFor(Locale.forLanguageTag(tag))))
+                .containsExactly("pt-BR", "pt", "zh-Hant", "en");
     }
 
     @Test
