@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 import java.io.IOException;
@@ -59,6 +60,19 @@ final class MutationsTest {
                                                         Mutations.unseen(
                                                                 lesson,
                                                                 mutations.of(lesson).changes()))));
+    }
+
+    /// A step or a fact that is taken out of a lesson must also leave the file of changes.
+    @Test
+    void changesNameOnlyFactsThatTheirLessonHas() throws IOException {
+        Mutations mutations = Mutations.read();
+        for (Path file : Mutations.files()) {
+            Lesson lesson = LessonReader.read(file);
+            assertThat(mutations.of(lesson).changes())
+                    .as(lesson.id())
+                    .flatMap(Mutation::fails)
+                    .isSubsetOf(lesson.facts().stream().map(fact -> fact.id()).toList());
+        }
     }
 
     @TestFactory
