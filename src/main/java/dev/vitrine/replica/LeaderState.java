@@ -213,7 +213,7 @@ final class LeaderState {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // A newer assignment is another object.
+    @SuppressWarnings("ReferenceEquality") // It checks that the assignment was not replaced.
     private void propose(List<Integer> isr, Reason why) {
         proposedIsr = List.copyOf(isr);
         replica.emit(
