@@ -9,6 +9,7 @@ import dev.vitrine.ui.panel.AddressButton;
 import dev.vitrine.ui.panel.AddressButton.Size;
 import dev.vitrine.ui.panel.Chip;
 import dev.vitrine.ui.panel.ResponsiveRow;
+import dev.vitrine.ui.theme.Fxml;
 
 import javafx.fxml.FXML;
 import javafx.scene.Node;
@@ -74,7 +75,7 @@ final class TopBar implements RunTitle {
     private Runnable timing = () -> {};
 
     TopBar() {
-        WindowRegions.load("top-bar.fxml", this);
+        Fxml.load("top-bar.fxml", this);
         Tooltip.install(controller, controllerTip);
         rest.setTooltip(new Tooltip(rest.getAccessibleText()));
         rest.setOnShowing(event -> rest.getItems().setAll(overflowItems()));

@@ -1,18 +1,10 @@
 package dev.vitrine.ui;
 
-import static dev.vitrine.text.Texts.say;
+import dev.vitrine.ui.theme.Fxml;
 
 import javafx.fxml.FXML;
-import javafx.fxml.FXMLLoader;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URL;
-import java.util.Collections;
-import java.util.Enumeration;
-import java.util.ResourceBundle;
 
 /// The window's frame, as `window.fxml` lays it out, with places for all parts.
 @SuppressWarnings("NullAway.Init")
@@ -22,41 +14,7 @@ final class WindowRegions {
     @FXML private StackPane stagePlace;
 
     WindowRegions() {
-        load("window.fxml", this);
-    }
-
-    /// Loads an FXML file of this package into a controller's fields.
-    static void load(String name, Object controller) {
-        URL file = WindowRegions.class.getResource(name);
-        if (file == null) {
-            throw new IllegalStateException("missing in the jar: " + name);
-        }
-        FXMLLoader loader = new FXMLLoader(file);
-        loader.setController(controller);
-        loader.setResources(new TranslatedResources());
-        try {
-            loader.load();
-        } catch (IOException e) {
-            throw new UncheckedIOException(name + " cannot be read", e);
-        }
-    }
-
-    /// Translates the attributes of FXML files that begin with `%`.
-    private static final class TranslatedResources extends ResourceBundle {
-        @Override
-        public boolean containsKey(String english) {
-            return true;
-        }
-
-        @Override
-        protected Object handleGetObject(String english) {
-            return say(english);
-        }
-
-        @Override
-        public Enumeration<String> getKeys() {
-            return Collections.emptyEnumeration();
-        }
+        Fxml.load("window.fxml", this);
     }
 
     /// The root. Pages and forms that cover the window are added to it.

@@ -24,12 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 final class TextsTest {
     private static final Path CODE = Path.of("src/main/java/dev/vitrine");
-    private static final Path PAGES = Path.of("src/main/resources/dev/vitrine/ui");
     private static final Path PHRASES = Path.of("scenarios/phrases.json");
     private static final Path SENTENCES = Path.of("scenarios/sentences.json");
 
@@ -46,9 +43,6 @@ final class TextsTest {
 
     /// Names in recordings and lessons, which are compared but not shown.
     private static final Set<String> NAMES = Set.of("Produce", "first steps", " rec/s", "Vitrine");
-
-    /// A text in an FXML file.
-    private static final Pattern PAGE_TEXT = Pattern.compile("[tT]ext=\"%([^\"]+)\"");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -76,20 +70,17 @@ final class TextsTest {
     }
 
     @Test
+    void everyTextInFxmlCanBeTranslated() throws IOException {
+        assertThat(FxmlTexts.read().bare()).as("texts without %%").containsOnly("Vitrine");
+    }
+
+    @Test
     void fileListsEveryTextWithItsClass() throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
         for (String folder : List.of("lesson/file", "projection/cause", "ui", "run")) {
             add(texts, SourceTexts.in(CODE.resolve(folder)));
         }
-        try (Stream<Path> pages = Files.list(PAGES)) {
-            for (Path page : pages.filter(file -> file.toString().endsWith(".fxml")).toList()) {
-                String name = String.valueOf(page.getFileName());
-                PAGE_TEXT
-                        .matcher(Files.readString(page))
-                        .results()
-                        .forEach(text -> texts.putIfAbsent(text.group(1), name));
-            }
-        }
+        FxmlTexts.read().translatable().forEach(texts::putIfAbsent);
 
         assertListed(PHRASES, texts);
     }
