@@ -180,6 +180,29 @@ final class ArchitectureTest {
     }
 
     @Test
+    void noPartReachesThroughTheWindow() {
+        check(
+                noClasses()
+                        .that()
+                        .haveNameNotMatching(
+                                "dev\\.vitrine\\.ui\\.(VitrineApp|VitrineWindow|still\\.StillWindow)(\\$.*)?")
+                        .should()
+                        .dependOnClassesThat(name("dev.vitrine.ui.VitrineWindow"))
+                        .because("the window only puts parts together; give a part what it needs"));
+    }
+
+    @Test
+    void commandsDoNotAskWhetherThePastIsShown() {
+        check(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackage("dev.vitrine.ui.run")
+                        .should()
+                        .callMethod("dev.vitrine.ui.run.TimeTravel", "isPast")
+                        .because("CurrentSession.controls is empty for the past and for a file"));
+    }
+
+    @Test
     void runsAndTheirPlayerNeedNoWindow() {
         String reason = "serve, play and tests use them without a display";
         check(none("dev.vitrine.run..", reason, "javafx..", "dev.vitrine.ui.."));

@@ -7,26 +7,20 @@ import javafx.scene.Scene;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.function.Supplier;
 
-/// The parts of the window in keyboard order.
+/// Moves the focus between the parts of the window.
 final class FocusOrder {
-    private final Scene scene;
-    private final Supplier<List<Node>> parts;
 
-    /// @param parts the current parts; some may be hidden
-    FocusOrder(Scene scene, Supplier<List<Node>> parts) {
-        this.scene = scene;
-        this.parts = parts;
-    }
+    private FocusOrder() {}
 
     /// Moves the focus to the next part that can have it, or with -1 to the previous one.
-    void go(int step) {
-        List<Node> all = parts.get();
+    ///
+    /// @param all the parts in keyboard order; some may be hidden
+    static void go(Scene scene, List<Node> all, int step) {
         int at = indexOf(scene.getFocusOwner(), all);
         for (int i = 1; i <= all.size(); i++) {
             int next = Math.floorMod(at < 0 && step < 0 ? -i : at + i * step, all.size());
-            Node first = firstStop(all.get(next));
+            Node first = firstStop(scene, all.get(next));
             if (first != null) {
                 first.requestFocus();
                 return;
@@ -44,7 +38,7 @@ final class FocusOrder {
         return -1;
     }
 
-    private @Nullable Node firstStop(Node node) {
+    private static @Nullable Node firstStop(Scene scene, Node node) {
         if (!scene.equals(node.getScene()) || !node.isVisible() || node.isDisabled()) {
             return null;
         }
@@ -53,7 +47,7 @@ final class FocusOrder {
         }
         if (node instanceof Parent parent) {
             for (Node child : parent.getChildrenUnmodifiable()) {
-                Node found = firstStop(child);
+                Node found = firstStop(scene, child);
                 if (found != null) {
                     return found;
                 }

@@ -4,7 +4,6 @@ import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
-import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
@@ -12,21 +11,14 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 
-import java.util.function.Supplier;
-
 /// Runs what the speaker of a lecture requests.
-///
-/// @param glossary gives the glossary of the layout that is shown
-/// @param onBegin shows the lesson view
 record LectureRoom(
         LessonModel model,
         Lessons lessons,
         LessonLayout layout,
         Overlays overlays,
         Appearance appearance,
-        Notifications notifications,
-        Supplier<GlossaryPanel> glossary,
-        Runnable onBegin)
+        Notifications notifications)
         implements Lecture.Room {
     @Override
     public void goOn() {
@@ -60,7 +52,7 @@ record LectureRoom(
 
     @Override
     public void begin(String keys) {
-        onBegin.run();
+        layout.open();
         layout.view().setHelp(keys);
         arrange(true);
     }
@@ -89,7 +81,7 @@ record LectureRoom(
 
     @Override
     public boolean closeSheet() {
-        return overlays.hide() || glossary.get().hide();
+        return overlays.hide() || layout.view().glossary().hide();
     }
 
     @Override

@@ -1,34 +1,31 @@
 package dev.vitrine.ui;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.course.Challenges;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.Catalogue.Entry;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// Runs what the lesson view requests.
 ///
 /// @param layout gives the layout of the lesson view, which is created after these actions
-/// @param onExplore shows all panels
-/// @param onWhy opens the causes of the change with this number
 record LessonViewActions(
         Lessons lessons,
         Challenges challenges,
+        ViewTabs tabs,
+        TextExport exports,
         Supplier<LessonLayout> layout,
-        Runnable onExplore,
-        Runnable onPresent,
-        LongConsumer onWhy,
-        Consumer<String> onOpenTab,
-        Consumer<String> onSaveAnswers)
+        Runnable onPresent)
         implements LessonView.Actions {
     @Override
     public void press() {
@@ -62,7 +59,10 @@ record LessonViewActions(
 
     @Override
     public void saveAnswers(String name) {
-        onSaveAnswers.accept(name);
+        exports.save(
+                say("Answers"),
+                AnswerSheet.fileName(name),
+                new AnswerSheet(name, firstAnswers()).write());
     }
 
     @Override
@@ -82,13 +82,13 @@ record LessonViewActions(
 
     @Override
     public void explainCause() {
-        onExplore.run();
-        layout.get().cause().ifPresent(onWhy::accept);
+        explore();
+        layout.get().cause().ifPresent(tabs::askWhy);
     }
 
     @Override
     public void explore() {
-        onExplore.run();
+        layout.get().explore();
     }
 
     @Override
@@ -118,8 +118,8 @@ record LessonViewActions(
 
     @Override
     public void showRecords() {
-        onExplore.run();
-        onOpenTab.accept("ledger");
+        explore();
+        tabs.open("ledger");
     }
 
     @Override

@@ -22,7 +22,11 @@ final class Overlays {
 
     /// @param chosen receives the timings for a new cluster
     Overlays(Consumer<TimingPreset> chosen, AddPopovers forms) {
-        this.timings = new TimingsSheet(chosen);
+        this.timings =
+                new TimingsSheet(timing -> {
+                    hide();
+                    chosen.accept(timing);
+                });
         this.forms = forms;
     }
 

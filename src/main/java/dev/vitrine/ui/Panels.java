@@ -2,17 +2,26 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.panel.CollapsiblePane;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.InspectorPanel;
-import dev.vitrine.ui.panel.LessonPanel;
+import dev.vitrine.ui.panel.MetricRow;
+import dev.vitrine.ui.panel.ZoomControl;
+import dev.vitrine.ui.run.RunView;
 
 import javafx.beans.value.ObservableBooleanValue;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.geometry.Side;
+import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 import java.util.EnumMap;
@@ -20,13 +29,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 
-/// The panels around the stage: lesson on the left, inspector on the right, time bar, events and
-/// views below. Each can be hidden. The preferences store which panels are open, and the open tab.
+/// The layout with all panels: the stage with its zoom, metrics above, the lesson on the left, the
+/// inspector on the right, and the time bar and tabs below. Each panel can be hidden. The
+/// preferences store which panels are open, the open tab and the zoom.
 final class Panels {
+    private static final double STAGE_WIDTH_MIN = 360;
+    private static final double STAGE_HEIGHT_MIN = 260;
+    private static final double ZOOM_MARGIN = 6;
+    private static final String METRICS = "metrics";
+
     private final Map<Side, CollapsiblePane> folds = new EnumMap<>(Side.class);
     private final Map<Side, Boolean> openBefore = new EnumMap<>(Side.class);
+    private final WindowPreferences preferences;
+    private final Appearance appearance;
+    private final ObservableBooleanValue hasLesson;
+    private final DrawingView stage;
+    private final InspectorPanel inspector;
     private final Drawer drawer;
+    private final MetricRow metrics;
+    private final ZoomControl zoom;
+    private Supplier<List<Node>> focusOrder = List::of;
 
     /// Whether panels are changing for projector mode, not by the user.
     private boolean makingRoom;
@@ -34,13 +58,30 @@ final class Panels {
     /// @param hasLesson whether a lesson is played
     Panels(
             WindowPreferences preferences,
+            Appearance appearance,
+            RunView view,
             ObservableBooleanValue hasLesson,
-            LessonPanel lesson,
+            Region lesson,
             InspectorPanel inspector,
-            Region time,
-            Drawer drawer,
-            BorderPane frame) {
-        this.drawer = drawer;
+            ViewTabs tabs) {
+        this.preferences = preferences;
+        this.appearance = appearance;
+        this.hasLesson = hasLesson;
+        this.inspector = inspector;
+        stage = view.stage();
+        stage.setId("stage");
+        stage.setMinSize(STAGE_WIDTH_MIN, STAGE_HEIGHT_MIN);
+        drawer = tabs.drawer();
+        metrics = new MetricRow(tabs::askWhy, () -> tabs.open("charts"));
+        metrics.setVisible(preferences.isOpen(METRICS));
+        zoom =
+                new ZoomControl(
+                        view.layout(),
+                        () -> {
+                            preferences.level(view.layout().chosen());
+                            view.stage().redraw();
+                        });
+        view.layout().choose(preferences.level());
         folds.put(
                 Side.LEFT,
                 new CollapsiblePane(
@@ -52,16 +93,47 @@ final class Panels {
                         say("Hide the inspector"),
                         say("Show the inspector"),
                         inspector));
-        folds.put(
-                Side.BOTTOM,
-                new CollapsiblePane(
-                        Side.BOTTOM,
-                        say("Hide events and views"),
-                        say("Show events and views"),
-                        drawer));
+        folds.put(Side.BOTTOM, tabs.fold());
+        appearance.onChange(this::applyStyle);
+    }
+
+    /// Puts the panels and the bars into the window.
+    ///
+    /// @param coveredStage the stage with the window's messages
+    /// @param glossary opens over the right side, below the top bar
+    void arrange(
+            WindowRegions regions,
+            Node topBar,
+            Node coveredStage,
+            Node filmBar,
+            Node timeBar,
+            GlossaryPanel glossary) {
+        regions.stagePlace().getChildren().setAll(coveredStage, zoom);
+        StackPane.setAlignment(zoom, Pos.BOTTOM_RIGHT);
+        StackPane.setMargin(zoom, new Insets(0, ZOOM_MARGIN, ZOOM_MARGIN, 0));
+        BorderPane frame = regions.frame();
         frame.setLeft(fold(Side.LEFT));
         frame.setRight(fold(Side.RIGHT));
-        frame.setBottom(new VBox(time, fold(Side.BOTTOM)));
+        frame.setBottom(new VBox(new VBox(filmBar, timeBar), fold(Side.BOTTOM)));
+        VBox top = new VBox(topBar, metrics);
+        frame.setTop(top);
+        top.heightProperty()
+                .subscribe(height ->
+                        StackPane.setMargin(glossary, new Insets(height.doubleValue(), 0, 0, 0)));
+        StackPane.setAlignment(glossary, Pos.CENTER_RIGHT);
+        glossary.openProperty()
+                .subscribe((was, isOpen) -> {
+                    if (!isOpen) {
+                        stage.requestFocus();
+                    }
+                });
+        regions.root().getChildren().add(glossary);
+        Node left = fold(Side.LEFT).panel();
+        focusOrder = () -> List.of(topBar, left, stage, inspector, timeBar, drawer.getCenter());
+        followPreferences(frame);
+    }
+
+    private void followPreferences(BorderPane frame) {
         PanelAutoHide narrow =
                 new PanelAutoHide(
                         frame.widthProperty(), hasLesson, fold(Side.LEFT), fold(Side.RIGHT));
@@ -83,19 +155,43 @@ final class Panels {
         drawer.shownProperty().subscribe((before, now) -> preferences.tab(now));
     }
 
+    private void applyStyle(Appearance.Style style) {
+        stage.setTheme(style.theme());
+        stage.setResolution(style.factor());
+        stage.setTravelMs(style.still() ? 0 : DrawingView.TRAVEL_MS);
+        drawer.setTheme(style.theme());
+        drawer.view().setResolution(style.factor());
+        inspector.setTheme(style.theme());
+        metrics.applyTheme(style.theme(), style.factor());
+    }
+
     private CollapsiblePane fold(Side side) {
         return Objects.requireNonNull(folds.get(side), side.name());
     }
 
-    /// The panel at a side, also while it is hidden.
-    Region panel(Side side) {
-        return fold(side).panel();
+    MetricRow metrics() {
+        return metrics;
+    }
+
+    ZoomControl zoom() {
+        return zoom;
+    }
+
+    /// Moves the focus to the next part, or with -1 to the previous one.
+    void goToPart(int step) {
+        FocusOrder.go(stage.getScene(), focusOrder.get(), step);
     }
 
     /// Hides or shows a panel.
     void toggle(Side side) {
         CollapsiblePane fold = fold(side);
         fold.openProperty().set(!fold.openProperty().get());
+    }
+
+    /// Hides or shows the row of metrics.
+    void toggleMetrics() {
+        metrics.setVisible(!metrics.isVisible());
+        preferences.open(METRICS, metrics.isVisible());
     }
 
     /// Types a digit into the answer to a lesson's question.
@@ -107,21 +203,9 @@ final class Panels {
         }
     }
 
-    /// Opens a tab below the stage, and the panel if it is hidden.
-    void openTab(String id) {
-        drawer.open(id);
-        fold(Side.BOTTOM).openProperty().set(true);
-    }
-
-    /// Opens the next tab below the stage, or with -1 the previous one.
-    void openTab(int step) {
-        List<String> ids = drawer.ids();
-        int at = ids.indexOf(drawer.shownProperty().get());
-        openTab(ids.get(Math.floorMod(at + step, ids.size())));
-    }
-
-    /// Hides panels for projector mode, and restores them afterwards.
-    void setProjector(boolean chosen) {
+    /// In projector mode the stage gets more room. The panels are restored afterwards.
+    void toggleProjector() {
+        boolean chosen = !appearance.isForProjector();
         makingRoom = true;
         if (chosen) {
             folds.forEach((side, fold) -> openBefore.put(side, fold.openProperty().get()));
@@ -131,5 +215,6 @@ final class Panels {
             openBefore.forEach((side, open) -> fold(side).openProperty().set(open));
         }
         makingRoom = false;
+        appearance.setProjector(chosen);
     }
 }

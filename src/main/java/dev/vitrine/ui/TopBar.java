@@ -3,8 +3,10 @@ package dev.vitrine.ui;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.RunTitle;
 import dev.vitrine.ui.model.ClusterStatus;
+import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.panel.AddressButton;
 import dev.vitrine.ui.panel.AddressButton.Size;
 import dev.vitrine.ui.panel.Chip;
@@ -20,11 +22,14 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,6 +44,9 @@ final class TopBar implements RunTitle {
 
     /// Below this width the title ends in an ellipsis.
     private static final double BREADCRUMB_MIN = 110;
+
+    /// The topic in client commands while there is none.
+    private static final String FIRST_TOPIC = "orders";
 
     @FXML private ResponsiveRow row;
     @FXML private Label brand;
@@ -67,6 +75,7 @@ final class TopBar implements RunTitle {
     private final Tooltip controllerTip = new Tooltip();
     private ClusterStatus status = ClusterStatus.NOTHING;
     private boolean controllerAway;
+    private Consumer<String> copied = _ -> {};
 
     /// Shows where the user is, again.
     private Runnable place = () -> {};
@@ -318,13 +327,24 @@ final class TopBar implements RunTitle {
         chip.show(trouble.text(), trouble.inShort(), trouble.meaning());
     }
 
-    String bootstrap() {
-        return status.bootstrap();
+    /// Puts the cluster's address on the clipboard.
+    void copyAddress() {
+        copy(status.bootstrap());
     }
 
-    /// @param copy puts a text on the clipboard
-    /// @param topic the topic for client commands
-    void onCopy(Consumer<String> copy, Supplier<String> topic) {
-        bootstrap.setOnCopy(copy, topic);
+    /// @param tell receives a sentence about what was copied
+    /// @param shown gives the topic for client commands
+    void onCopied(Consumer<String> tell, Supplier<Snapshot> shown) {
+        copied = tell;
+        bootstrap.setOnCopy(
+                this::copy,
+                () -> Forms.topics(shown.get()).stream().findFirst().orElse(FIRST_TOPIC));
+    }
+
+    private void copy(String text) {
+        if (!text.isEmpty()) {
+            Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text));
+            copied.accept(say("Copied: %s", text));
+        }
     }
 }

@@ -5,6 +5,9 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.panel.PanelIcon;
 
 import javafx.scene.control.CheckMenuItem;
@@ -21,46 +24,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The menu for appearance, language and help. It is filled each time it opens.
-final class ViewMenu {
-    interface Actions {
-        void exportPicture();
-
-        void toggleProjector();
-
-        /// Shows the lesson to a class.
-        void startLecture();
-
-        /// The languages that have lessons.
-        List<String> languages();
-
-        String language();
-
-        void setLanguage(String language);
-
-        /// Opens the glossary, or closes it.
-        void toggleGlossary();
-
-        void showKeys();
-
-        void showAbout();
-    }
-
-    private final Appearance appearance;
-    private final Actions actions;
-
-    ViewMenu(Appearance appearance, Actions actions) {
-        this.appearance = appearance;
-        this.actions = actions;
-    }
-
-    void fill(MenuButton button) {
+record ViewMenu(
+        Appearance appearance,
+        Panels panels,
+        Overlays overlays,
+        Lessons lessons,
+        Lecture lecture,
+        Runnable savePicture) {
+    /// @param glossary of the layout that has the button
+    void fill(MenuButton button, GlossaryPanel glossary) {
         button.setGraphic(PanelIcon.THEME.node());
         // JavaFX does not open a menu without items.
         button.getItems().setAll(new MenuItem(""));
-        button.setOnShowing(event -> button.getItems().setAll(items()));
+        button.setOnShowing(event -> button.getItems().setAll(items(glossary)));
     }
 
-    private List<MenuItem> items() {
+    private List<MenuItem> items(GlossaryPanel glossary) {
         List<MenuItem> items = new ArrayList<>();
         addChoices(
                 items,
@@ -82,9 +61,9 @@ final class ViewMenu {
                 appearance::setPercent);
         CheckMenuItem projector = new CheckMenuItem(say("Projector mode  (P)"));
         projector.setSelected(appearance.isForProjector());
-        projector.setOnAction(event -> actions.toggleProjector());
+        projector.setOnAction(event -> panels.toggleProjector());
         items.add(projector);
-        items.add(item(say("Show the lesson to a class  (F5)"), actions::startLecture));
+        items.add(item(say("Show the lesson to a class  (F5)"), lecture::start));
         items.add(new SeparatorMenuItem());
         addChoices(
                 items,
@@ -98,13 +77,13 @@ final class ViewMenu {
                         },
                 appearance::setMotion);
         items.add(new SeparatorMenuItem());
-        if (actions.languages().size() > 1) {
+        if (lessons.library().languages().size() > 1) {
             addChoices(
                     items,
-                    actions.languages(),
-                    actions.language(),
+                    lessons.library().languages(),
+                    lessons.library().language(),
                     ViewMenu::inItself,
-                    actions::setLanguage);
+                    lessons::setLanguage);
             items.add(new SeparatorMenuItem());
         }
         items.add(
@@ -113,10 +92,10 @@ final class ViewMenu {
                                 OperatingSystem.isMac()
                                         ? "Save a picture…  (Cmd+S)"
                                         : "Save a picture…  (Ctrl+S)"),
-                        actions::exportPicture));
-        items.add(item(say("Glossary"), actions::toggleGlossary));
-        items.add(item(say("Keyboard shortcuts  (?)"), actions::showKeys));
-        items.add(item(say("About Vitrine"), actions::showAbout));
+                        savePicture));
+        items.add(item(say("Glossary"), glossary::toggle));
+        items.add(item(say("Keyboard shortcuts  (?)"), overlays::showKeys));
+        items.add(item(say("About Vitrine"), overlays::showAbout));
         return items;
     }
 

@@ -1,27 +1,27 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.ui.common.Appearance;
-import dev.vitrine.ui.panel.ZoomControl;
+import dev.vitrine.ui.glossary.GlossaryPanel;
 
 import javafx.geometry.Side;
 
+import java.util.function.Supplier;
+
 /// Runs what keys request of the window. All methods are for the JavaFX thread.
 ///
-/// @param onWhy opens the causes of the selected item's last change
+/// @param glossary gives the glossary of the layout that is shown
 record WindowKeyActions(
-        ViewActions view,
         Appearance appearance,
-        ZoomControl zoom,
+        TopBar bar,
         Panels panels,
-        FocusOrder parts,
+        ViewTabs tabs,
         Overlays overlays,
-        Runnable onWhy,
-        Runnable onCopyAddress,
-        Runnable onToggleMetrics)
+        Supplier<GlossaryPanel> glossary,
+        Runnable onSavePicture)
         implements Keys.WindowActions {
     @Override
     public void copyAddress() {
-        onCopyAddress.run();
+        bar.copyAddress();
     }
 
     @Override
@@ -31,7 +31,7 @@ record WindowKeyActions(
 
     @Override
     public void toggleProjector() {
-        view.toggleProjector();
+        panels.toggleProjector();
     }
 
     @Override
@@ -41,12 +41,12 @@ record WindowKeyActions(
 
     @Override
     public void zoom(int step) {
-        zoom.zoom(step);
+        panels.zoom().zoom(step);
     }
 
     @Override
     public void savePicture() {
-        view.exportPicture();
+        onSavePicture.run();
     }
 
     @Override
@@ -56,22 +56,22 @@ record WindowKeyActions(
 
     @Override
     public void why() {
-        onWhy.run();
+        tabs.askWhy();
     }
 
     @Override
     public void toggleMetrics() {
-        onToggleMetrics.run();
+        panels.toggleMetrics();
     }
 
     @Override
     public void openTab(int step) {
-        panels.openTab(step);
+        tabs.openNext(step);
     }
 
     @Override
     public void goToPart(int step) {
-        parts.go(step);
+        panels.goToPart(step);
     }
 
     @Override
@@ -81,7 +81,7 @@ record WindowKeyActions(
 
     @Override
     public boolean closeSheet() {
-        return view.closeSheet();
+        return overlays.hide() || glossary.get().hide();
     }
 
     @Override

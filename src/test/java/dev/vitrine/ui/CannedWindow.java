@@ -20,15 +20,15 @@ import java.util.List;
 final class CannedWindow {
     private CannedWindow() {}
 
-    static VitrineWindow of(
+    static WindowParts of(
             int width, int height, int percent, boolean projector, WindowPreferences.Look look) {
         WindowPreferences preferences = WindowPreferences.none();
         preferences.size(width, height);
         preferences.look(look);
         preferences.percent(percent);
         preferences.motion(WindowPreferences.Motion.FULL);
-        VitrineWindow window =
-                new VitrineWindow(
+        WindowParts window =
+                new WindowParts(
                         StartOptions.ofFreePlay(0),
                         preferences,
                         new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH));
@@ -44,7 +44,7 @@ final class CannedWindow {
     }
 
     /// In the middle of a lesson, with a question that was answered.
-    private static void teach(VitrineWindow window) {
+    private static void teach(WindowParts window) {
         LessonModel lesson = window.lesson();
         lesson.begin(
                 "Who leads next?",
@@ -68,12 +68,12 @@ final class CannedWindow {
     }
 
     /// Shows it the moment.
-    static void show(VitrineWindow window) {
+    static void show(WindowParts window) {
         window.show(moment().snapshot(), moment().nowMs());
         settle(window);
     }
 
-    static void settle(VitrineWindow window) {
+    static void settle(WindowParts window) {
         Parent root = window.scene().getRoot();
         root.applyCss();
         root.layout();

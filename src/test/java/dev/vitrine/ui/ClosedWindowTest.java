@@ -7,6 +7,7 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 
+import javafx.scene.Scene;
 import javafx.stage.Stage;
 
 import org.junit.jupiter.api.Test;
@@ -37,9 +38,9 @@ final class ClosedWindowTest {
                 };
         css.addHandler(listener);
         try {
-            VitrineWindow closed =
+            WindowParts closed =
                     Fx.on(() -> {
-                        VitrineWindow window = newWindow();
+                        WindowParts window = newWindow();
                         Stage stage = new Stage();
                         window.watch(stage, new EventHub());
                         window.lessons().list();
@@ -48,7 +49,7 @@ final class ClosedWindowTest {
                         return window;
                     });
             // Another window starts to read the same lessons later.
-            VitrineWindow later = Fx.on(ClosedWindowTest::newWindow);
+            WindowParts later = Fx.on(ClosedWindowTest::newWindow);
             Fx.on(() -> {
                 later.lessons().list();
                 return true;
@@ -67,8 +68,8 @@ final class ClosedWindowTest {
         }
     }
 
-    private static VitrineWindow newWindow() {
-        return new VitrineWindow(
+    private static WindowParts newWindow() {
+        return new WindowParts(
                 StartOptions.ofFreePlay(0),
                 WindowPreferences.none(),
                 new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH));
@@ -76,13 +77,14 @@ final class ClosedWindowTest {
 
     @Test
     void closedWindowIsCollected() {
-        WeakReference<VitrineWindow> closed =
+        // The window and most of its parts hold the scene.
+        WeakReference<Scene> closed =
                 Fx.on(() -> {
-                    VitrineWindow window =
+                    WindowParts window =
                             CannedWindow.of(1_280, 720, 100, false, WindowPreferences.Look.DARK);
                     window.scene().snapshot(null);
                     window.close();
-                    return new WeakReference<>(window);
+                    return new WeakReference<>(window.scene());
                 });
         Await.until(
                 "the window to be collected",

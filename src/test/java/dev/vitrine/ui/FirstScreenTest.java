@@ -14,7 +14,7 @@ final class FirstScreenTest {
     @Test
     void lessonIsOfferedWhenItIsKnown() {
         Fx.on(() -> {
-            VitrineWindow window =
+            WindowParts window =
                     CannedWindow.of(1_440, 900, 100, false, WindowPreferences.Look.LIGHT);
             Labeled start = (Labeled) window.scene().lookup("#main-button");
             Labeled all = (Labeled) window.scene().lookup("#to-lessons");

@@ -81,7 +81,7 @@ final class FrameBench {
         System.exit(0);
     }
 
-    private record Shown(VitrineWindow window, Stage stage) {
+    private record Shown(WindowParts window, Stage stage) {
         void close() {
             Fx.on(() -> {
                 window.close();
@@ -93,8 +93,8 @@ final class FrameBench {
 
     private static Shown window(EventHub hub) {
         return Fx.on(() -> {
-            VitrineWindow window =
-                    new VitrineWindow(
+            WindowParts window =
+                    new WindowParts(
                             StartOptions.ofFreePlay(0),
                             WindowPreferences.none(),
                             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH));

@@ -33,14 +33,14 @@ final class LanguageTest {
 
     @Test
     void everyTextChangesAtOnceAndBack() {
-        VitrineWindow window = open();
+        WindowParts window = open();
         List<String> english = texts(window);
         speak(window, "de");
         List<String> german = texts(window);
         speak(window, "en");
         List<String> again = texts(window);
         speak(window, "de");
-        VitrineWindow other = open();
+        WindowParts other = open();
         speak(other, "de");
         List<String> germanFromTheStart = texts(other);
         Fx.on(() -> {
@@ -71,11 +71,11 @@ final class LanguageTest {
         }
     }
 
-    private static VitrineWindow open() {
+    private static WindowParts open() {
         return Fx.on(() -> CannedWindow.of(1_440, 900, 100, false, WindowPreferences.Look.LIGHT));
     }
 
-    private static void speak(VitrineWindow window, String language) {
+    private static void speak(WindowParts window, String language) {
         Fx.on(() -> {
             window.lessons().setLanguage(language);
             return true;
@@ -91,7 +91,7 @@ final class LanguageTest {
     }
 
     /// All texts of the window, with each tab, when it has read all that it shows.
-    private static List<String> texts(VitrineWindow window) {
+    private static List<String> texts(WindowParts window) {
         List<String> before = List.of();
         List<String> now = textsNow(window);
         for (int look = 0; look < LOOKS_MAX && !now.equals(before); look++) {
@@ -101,7 +101,7 @@ final class LanguageTest {
         return now;
     }
 
-    private static List<String> textsNow(VitrineWindow window) {
+    private static List<String> textsNow(WindowParts window) {
         return Fx.on(() -> {
             List<String> texts = new ArrayList<>();
             window.model().selectionProperty().set(new Subject.OfPartition("orders", 1));

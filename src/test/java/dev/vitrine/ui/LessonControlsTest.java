@@ -35,9 +35,9 @@ final class LessonControlsTest {
                             new Choice("read_committed", 0, null),
                             new Choice("__consumer_offsets", 1, null)));
 
-    private static void inWindow(Consumer<VitrineWindow> test) {
+    private static void inWindow(Consumer<WindowParts> test) {
         Fx.on(() -> {
-            try (VitrineWindow window = new LessonScreen(1_440, 900).window()) {
+            try (WindowParts window = new LessonScreen(1_440, 900).window()) {
                 test.accept(window);
             }
             return true;
@@ -151,7 +151,7 @@ final class LessonControlsTest {
         });
     }
 
-    private static void assertUnderscoresAreShown(VitrineWindow window) {
+    private static void assertUnderscoresAreShown(WindowParts window) {
         CannedWindow.settle(window);
         List<Labeled> controls =
                 window.scene().getRoot().lookupAll("*").stream()

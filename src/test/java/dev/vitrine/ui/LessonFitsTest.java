@@ -48,13 +48,13 @@ final class LessonFitsTest {
     /// So many of the smallest letters, one below the other, fill a projector's picture at most.
     private static final double LETTERS_PER_HEIGHT = 50;
 
-    private static VitrineWindow window;
+    private static WindowParts window;
 
     @BeforeAll
     static void opens() {
         window =
                 Fx.on(() -> {
-                    VitrineWindow opened =
+                    WindowParts opened =
                             CannedWindow.of(1_440, 900, 100, false, WindowPreferences.Look.LIGHT);
                     opened.layout().shownProperty().set(true);
                     // Hidden panels follow the lesson too, and would be styled at each step.

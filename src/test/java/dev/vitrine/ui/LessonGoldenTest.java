@@ -87,11 +87,11 @@ class LessonGoldenTest {
             WindowPreferences.Look look,
             int width,
             int height,
-            Consumer<VitrineWindow> shows)
+            Consumer<WindowParts> shows)
             throws IOException {
         Image picture =
                 Fx.on(() -> {
-                    VitrineWindow window = CannedWindow.of(width, height, 100, false, look);
+                    WindowParts window = CannedWindow.of(width, height, 100, false, look);
                     shows.accept(window);
                     CannedWindow.show(window);
                     CannedWindow.settle(window);

@@ -23,7 +23,7 @@ import java.util.Set;
 
 /// The lesson view without a cluster. It shows moments of lessons. On the JavaFX thread.
 final class LessonScreen {
-    private final VitrineWindow window;
+    private final WindowParts window;
 
     LessonScreen(int width, int height) {
         window = CannedWindow.of(width, height, 100, false, WindowPreferences.Look.LIGHT);
@@ -31,7 +31,7 @@ final class LessonScreen {
         window.layout().stage().setTravelMs(0);
     }
 
-    VitrineWindow window() {
+    WindowParts window() {
         return window;
     }
 

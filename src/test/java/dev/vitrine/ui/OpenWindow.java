@@ -44,7 +44,7 @@ final class OpenWindow implements AutoCloseable {
     /// Into a broker's name: the middle of its card belongs to one of its replicas.
     private static final Point2D NAME = new Point2D(60, 20);
 
-    private final VitrineWindow window;
+    private final WindowParts window;
     private final Stage stage;
     final FxRobot robot = new Hand();
 
@@ -84,7 +84,7 @@ final class OpenWindow implements AutoCloseable {
         }
     }
 
-    private OpenWindow(VitrineWindow window, Stage stage) {
+    private OpenWindow(WindowParts window, Stage stage) {
         this.window = window;
         this.stage = stage;
     }
@@ -139,14 +139,14 @@ final class OpenWindow implements AutoCloseable {
     static OpenWindow with(
             StartOptions opening, WindowPreferences preferences, LessonLibrary lessons) {
         return Fx.on(() -> {
-            VitrineWindow window = new VitrineWindow(opening, preferences, lessons);
+            WindowParts window = new WindowParts(opening, preferences, lessons);
             Stage stage = new Stage();
             window.open(stage);
             return new OpenWindow(window, stage);
         });
     }
 
-    VitrineWindow window() {
+    WindowParts window() {
         return window;
     }
 

@@ -83,7 +83,7 @@ final class ProjectorStageTest {
 
     /// The cards of the clients, and whether records have their texts.
     private static List<String> shown(LessonScreen screen, boolean isLecture, Runnable show) {
-        VitrineWindow window = screen.window();
+        WindowParts window = screen.window();
         window.lesson().setLecture(isLecture);
         window.appearance().setLecture(isLecture);
         screen.resize(isLecture ? 1_920 : 1_440, isLecture ? 1_080 : 900);

@@ -40,7 +40,7 @@ final class TimeBarGoldenTest {
 
     static Image picture(WindowPreferences.Look look) {
         return Fx.on(() -> {
-            VitrineWindow window = CannedWindow.of(1_280, 720, 100, false, look);
+            WindowParts window = CannedWindow.of(1_280, 720, 100, false, look);
             TimeBar bar = (TimeBar) window.scene().lookup("#time");
             bar.show(FORKED);
             CannedWindow.settle(window);

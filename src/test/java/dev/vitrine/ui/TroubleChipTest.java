@@ -25,9 +25,9 @@ import java.util.function.Function;
 
 /// The top bar says what is wrong with a group, and leads to the moment when that began.
 final class TroubleChipTest {
-    private static <T> T in(int width, boolean projector, Function<VitrineWindow, T> look) {
+    private static <T> T in(int width, boolean projector, Function<WindowParts, T> look) {
         return Fx.on(() -> {
-            VitrineWindow window =
+            WindowParts window =
                     CannedWindow.of(width, 720, 100, projector, WindowPreferences.Look.DARK);
             Exhibit loop = loop();
             window.show(loop.snapshot(), loop.nowMs());
@@ -47,7 +47,7 @@ final class TroubleChipTest {
                 .orElseThrow();
     }
 
-    private static Chip chip(VitrineWindow window) {
+    private static Chip chip(WindowParts window) {
         return (Chip) window.scene().lookup("#rebalances");
     }
 
@@ -75,7 +75,7 @@ final class TroubleChipTest {
                             chip.executeAccessibleAction(AccessibleAction.FIRE);
                             return List.of(
                                     travel.isPast(),
-                                    travel.wantedMs(),
+                                    travel.pastMs().orElseThrow(),
                                     window.model().selectionProperty().get());
                         });
         assertThat(then).containsExactly(true, began.fromMs(), new Subject.OfGroup("kitchen"));
@@ -100,9 +100,9 @@ final class TroubleChipTest {
                                             window.notifications());
                             incidents.update();
                             incidents.goToNext(-1);
-                            long began = travel.wantedMs();
+                            long began = travel.pastMs().orElseThrow();
                             incidents.goToNext(-1);
-                            assertThat(travel.wantedMs())
+                            assertThat(travel.pastMs().orElseThrow())
                                     .as("there is none before")
                                     .isEqualTo(began);
                             assertThat(began).isPositive().isLessThan(loop.nowMs());

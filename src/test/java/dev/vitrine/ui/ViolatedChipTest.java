@@ -23,9 +23,9 @@ import java.util.function.Function;
 /// The bar at the top says when what must always hold does not.
 final class ViolatedChipTest {
     private static <T> T in(
-            String fullName, int width, boolean projector, Function<VitrineWindow, T> look) {
+            String fullName, int width, boolean projector, Function<WindowParts, T> look) {
         return Fx.on(() -> {
-            VitrineWindow window =
+            WindowParts window =
                     CannedWindow.of(width, 900, 100, projector, WindowPreferences.Look.DARK);
             Exhibit shown =
                     Exhibits.all().stream()
@@ -42,11 +42,11 @@ final class ViolatedChipTest {
         });
     }
 
-    private static Chip chip(VitrineWindow window) {
+    private static Chip chip(WindowParts window) {
         return (Chip) window.scene().lookup("#violated");
     }
 
-    private static String lensAfter(VitrineWindow window, Runnable action) {
+    private static String lensAfter(WindowParts window, Runnable action) {
         window.drawer().open("timeline");
         action.run();
         return window.drawer().shownProperty().get();

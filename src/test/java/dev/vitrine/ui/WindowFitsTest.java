@@ -49,7 +49,7 @@ class WindowFitsTest {
         {960, 540}, {1_024, 768}, {1_280, 720}, {1_440, 900}, {1_920, 1_080}, {3_840, 2_160}
     };
 
-    private static VitrineWindow window;
+    private static WindowParts window;
 
     @BeforeAll
     static void opens() {
@@ -100,7 +100,7 @@ class WindowFitsTest {
         "1920, 1080, 100, true"
     })
     void everythingFitsInGerman(int width, int height, int percent, boolean projector) {
-        VitrineWindow english = window;
+        WindowParts english = window;
         opens();
         Fx.on(() -> speak("de"));
         List<String> faults = new ArrayList<>(faultsOfRows(width, height, percent, projector));
@@ -173,7 +173,7 @@ class WindowFitsTest {
             int width, int height, int percent, boolean projector) {
         return Fx.on(() -> {
             show(width, height, percent, projector);
-            window.panels().openTab(0);
+            window.tabs().openNext(0);
             List<String> found = new ArrayList<>();
             for (String tab : window.drawer().ids()) {
                 window.drawer().open(tab);

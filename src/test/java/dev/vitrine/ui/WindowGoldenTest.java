@@ -23,7 +23,7 @@ class WindowGoldenTest {
     static Image picture(
             int width, int height, int percent, boolean projector, WindowPreferences.Look look) {
         return Fx.on(() -> {
-            VitrineWindow window = CannedWindow.of(width, height, percent, projector, look);
+            WindowParts window = CannedWindow.of(width, height, percent, projector, look);
             Image image = window.scene().snapshot(null);
             window.close();
             return image;
@@ -45,7 +45,7 @@ class WindowGoldenTest {
     void onAProjectorNoLetterOfTheWindowIsBelowAFiftiethOfItsHeight(int width, int height) {
         List<String> small =
                 Fx.on(() -> {
-                    VitrineWindow window =
+                    WindowParts window =
                             CannedWindow.of(width, height, 100, true, WindowPreferences.Look.DARK);
                     List<String> found = new ArrayList<>();
                     collect(window.scene().getRoot(), height, found);

@@ -6,7 +6,6 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.run.CurrentSession;
-import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.Undo;
 
 import java.util.concurrent.CompletableFuture;
@@ -30,9 +29,8 @@ public record AddActions(CurrentSession current) implements AddPopovers.Actions 
 
     @Override
     public CompletableFuture<?> change(Forms.Producer producer) {
-        Session session = current.session();
         Forms.Producer before =
-                session == null ? producer : session.producer(producer.name()).orElse(producer);
+                current.controls().flatMap(now -> now.producer(producer.name())).orElse(producer);
         return current.attempt(
                 now -> now.change(producer),
                 new Undo.Step(
@@ -42,9 +40,8 @@ public record AddActions(CurrentSession current) implements AddPopovers.Actions 
 
     @Override
     public CompletableFuture<?> change(Forms.Consumer consumer) {
-        Session session = current.session();
         Forms.Consumer before =
-                session == null ? consumer : session.consumer(consumer.name()).orElse(consumer);
+                current.controls().flatMap(now -> now.consumer(consumer.name())).orElse(consumer);
         return current.attempt(
                 now -> now.change(consumer),
                 new Undo.Step(

@@ -41,8 +41,8 @@ public record FaultActions(CurrentSession current) {
         List<Fault> before = current.faults();
         if (fault instanceof Fault.OfMachine ofMachine && ofMachine.mayEndProcess()) {
             int node = ofMachine.node();
-            Session session = current.session();
-            boolean ran = session != null && !isDown(session.cluster(), node);
+            boolean ran =
+                    current.controls().filter(now -> !isDown(now.cluster(), node)).isPresent();
             return now -> {
                 restore(now, before);
                 if (ran && isDown(now.cluster(), node)) {

@@ -50,10 +50,10 @@ public final class TimeActions implements TimeBar.Actions {
 
     @Override
     public void step() {
-        Session now = current.ready();
-        if (now == null) {
-            return;
-        }
+        current.whenReady(this::step);
+    }
+
+    private void step(Session now) {
         if (!now.cluster().clock().isPaused()) {
             notifications.info(say("You can only step while time is paused. Press Space first."));
             return;

@@ -7,13 +7,11 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.LessonList;
 
 import java.util.List;
-import java.util.function.Supplier;
 
 /// Runs what the list of lessons requests from the glossary.
 ///
 /// @param panel the glossary that is opened
-public record GlossaryActions(LessonModel model, Supplier<GlossaryPanel> panel)
-        implements LessonList.Words {
+public record GlossaryActions(LessonModel model, GlossaryPanel panel) implements LessonList.Words {
     @Override
     public List<Term> find(String typed) {
         Glossary glossary = model.glossaryProperty().get();
@@ -27,11 +25,11 @@ public record GlossaryActions(LessonModel model, Supplier<GlossaryPanel> panel)
 
     @Override
     public void show(Term term) {
-        panel.get().show(term);
+        panel.show(term);
     }
 
     @Override
     public void toggle() {
-        panel.get().toggle();
+        panel.toggle();
     }
 }

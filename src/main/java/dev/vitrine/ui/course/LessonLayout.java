@@ -160,6 +160,36 @@ public final class LessonLayout {
         return shown;
     }
 
+    /// Shows the lesson view.
+    public void open() {
+        shown.set(true);
+        // The button that led here disappears, and some other button would get the focus.
+        view.focusText();
+    }
+
+    /// Shows the cluster of the lesson with all panels.
+    public void explore() {
+        shown.set(false);
+    }
+
+    /// @param action runs when the lesson view replaces the panels
+    public void onOpen(Runnable action) {
+        onChange(true, action);
+    }
+
+    /// @param action runs when the panels replace the lesson view
+    public void onExplore(Runnable action) {
+        onChange(false, action);
+    }
+
+    private void onChange(boolean to, Runnable action) {
+        shown.subscribe((was, now) -> {
+            if (now == to) {
+                action.run();
+            }
+        });
+    }
+
     public boolean isShown() {
         return shown.get();
     }

@@ -50,13 +50,14 @@ public final class Lessons implements LessonPanel.Actions {
     private final Sessions sessions;
     private final Commands commands;
     private final Notifications notifications;
-    private final Runnable started;
-    private final Runnable left;
+
     private final ReadOnlyObjectWrapper<@Nullable Catalogue> catalogue =
             new ReadOnlyObjectWrapper<>(this, "catalogue");
     private final ObjectProperty<@Nullable Path> chosen =
             new SimpleObjectProperty<>(this, "chosen");
     private LessonLibrary library;
+    private Runnable started = () -> {};
+    private Runnable left = () -> {};
     private Consumer<UnaryOperator<String>> renewed = text -> {};
 
     /// The lesson panel's texts, in the lessons' language.
@@ -76,25 +77,19 @@ public final class Lessons implements LessonPanel.Actions {
     /// Counts how often the list was read, to ignore results that arrive late.
     private int readings;
 
-    /// @param started is called when a lesson starts
-    /// @param left is called when the user leaves the lesson for free play
     public Lessons(
             LessonLibrary library,
             WindowPreferences preferences,
             LessonModel model,
             Sessions sessions,
             Commands commands,
-            Notifications notifications,
-            Runnable started,
-            Runnable left) {
+            Notifications notifications) {
         this.library = library;
         this.preferences = preferences;
         this.model = model;
         this.sessions = sessions;
         this.commands = commands;
         this.notifications = notifications;
-        this.started = started;
-        this.left = left;
         model.chapterProperty().subscribe(this::keepProgress);
         model.phaseProperty().subscribe(this::keepProgress);
         model.answerProperty()
@@ -104,6 +99,15 @@ public final class Lessons implements LessonPanel.Actions {
                         answersOfRun.add(answer);
                     }
                 });
+    }
+
+    public void setOnStart(Runnable action) {
+        started = action;
+    }
+
+    /// @param action runs when the user leaves the lesson for free play
+    public void setOnLeave(Runnable action) {
+        left = action;
     }
 
     /// Null until the files are read.

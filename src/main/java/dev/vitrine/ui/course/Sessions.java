@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -148,10 +149,12 @@ public final class Sessions {
         commands.run(() -> sessionSwitch.end(none));
     }
 
-    /// Ends the running cluster and starts one for free play with other timings.
+    /// Starts free play with other timings, if the running cluster may end.
     public void playFreely(TimingPreset with) {
-        freePlay = with;
-        playFreely();
+        askBeforeEnd(() -> {
+            freePlay = with;
+            playFreely();
+        });
     }
 
     /// Ends the running cluster and starts one for free play.
@@ -289,7 +292,8 @@ public final class Sessions {
     public void fork() {
         Branch from = travel.branches().shown();
         Script script = from.script();
-        if (!travel.isPast()) {
+        OptionalLong at = travel.pastMs();
+        if (at.isEmpty()) {
             notifications.info(
                     say(
                             "Go to an earlier moment first. A fork starts at the moment that is"
@@ -300,13 +304,13 @@ public final class Sessions {
         } else if (script == null) {
             notifications.error(
                     say("You can only fork a run that started with a new cluster in this window."));
-        } else if (script.actionLog().fullAtMs() <= travel.wantedMs()) {
+        } else if (script.actionLog().fullAtMs() <= at.getAsLong()) {
             notifications.error(
                     say(
                             "The action log was already full at that point. Fork the run at an"
                                     + " earlier moment."));
         } else {
-            fork(new Origin(from, travel.wantedMs()), script);
+            fork(new Origin(from, at.getAsLong()), script);
         }
     }
 

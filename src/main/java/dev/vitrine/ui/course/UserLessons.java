@@ -79,7 +79,7 @@ public final class UserLessons implements LessonList.Files {
             return;
         }
         Recording run = travel.recording();
-        long untilMs = travel.isPast() ? travel.wantedMs() : run.lastMs();
+        long untilMs = travel.pastMs().orElse(run.lastMs());
         save(
                 "my-actions.json",
                 to ->

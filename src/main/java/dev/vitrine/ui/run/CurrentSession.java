@@ -17,6 +17,7 @@ import dev.vitrine.workload.ReceivedRecord;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -37,9 +38,16 @@ public final class CurrentSession {
         this.travel = travel;
     }
 
-    /// Null while a cluster starts, and for a run from a file.
+    /// The running session, whatever moment is shown. Null while a cluster starts, and for a run
+    /// from a file.
     public @Nullable Session session() {
         return session;
+    }
+
+    /// The controls of the shown run. Empty for a moment of the past, for a run from a file, and
+    /// while a cluster starts. Every command gets its session here.
+    public Optional<Session> controls() {
+        return travel.isPast() ? Optional.empty() : Optional.ofNullable(session);
     }
 
     public void replace(@Nullable Session next) {
@@ -49,23 +57,19 @@ public final class CurrentSession {
 
     /// Runs a command, and shows why if that fails or is not possible now.
     public void command(Consumer<Session> action) {
-        Session now = ready();
-        if (now != null) {
-            commands.run(() -> action.accept(now));
-        }
+        whenReady(now -> commands.run(() -> action.accept(now)));
     }
 
-    /// The session if it accepts commands now. Otherwise shows the reason and returns null.
-    public @Nullable Session ready() {
-        String rejection = rejection();
-        if (rejection.isEmpty()) {
-            return session;
-        }
-        notifications.error(rejection);
-        return null;
+    /// Passes on the session at once if it accepts commands now. Otherwise shows the reason.
+    public void whenReady(Consumer<Session> then) {
+        ready().ifPresentOrElse(then, () -> notifications.error(rejection()));
     }
 
-    /// Why the session accepts no commands now, in a sentence; empty if it does.
+    private Optional<Session> ready() {
+        return controls().filter(now -> !now.isReplaying());
+    }
+
+    /// Why [#ready] is empty, in a sentence.
     private String rejection() {
         if (travel.isOver()) {
             return say("This is a recorded run and can't be changed.");
@@ -73,12 +77,12 @@ public final class CurrentSession {
         if (session == null) {
             return say("The cluster is still starting.");
         }
-        if (travel.isPast()) {
+        if (controls().isEmpty()) {
             return say(
                     "This is the past and can't be changed. Go back to live, or fork the run"
                             + " here.");
         }
-        return session.isReplaying() ? say("Still replaying your actions up to that moment.") : "";
+        return say("Still replaying your actions up to that moment.");
     }
 
     /// Runs a command that can be undone, and shows a failure.
@@ -105,10 +109,9 @@ public final class CurrentSession {
     ///
     /// @return completes on the JavaFX thread; the message of a failure is a sentence
     public CompletableFuture<Session> attempt(Consumer<Session> action) {
-        Session now = session;
-        String rejection = rejection();
-        if (now == null || !rejection.isEmpty()) {
-            return CompletableFuture.failedFuture(new CompletionException(rejection, null));
+        Session now = ready().orElse(null);
+        if (now == null) {
+            return CompletableFuture.failedFuture(new CompletionException(rejection(), null));
         }
         return commands.ask(() -> {
             action.accept(now);
@@ -122,9 +125,11 @@ public final class CurrentSession {
 
     /// Undoes the last action.
     public void undo() {
-        if (ready() != null && !undo.take(this::takeBack)) {
-            notifications.info(say("There is nothing to undo."));
-        }
+        whenReady(_ -> {
+            if (!undo.take(this::takeBack)) {
+                notifications.info(say("There is nothing to undo."));
+            }
+        });
     }
 
     private void takeBack(Session on, Undo.Step step) {
@@ -150,10 +155,7 @@ public final class CurrentSession {
 
     /// Passes on the snapshot that is shown now.
     public void observe(Snapshot snapshot) {
-        Session now = session;
-        if (now != null && !travel.isPast()) {
-            now.observe(snapshot);
-        }
+        controls().ifPresent(now -> now.observe(snapshot));
     }
 
     /// As [RunData#frames], for the shown moment.

@@ -94,7 +94,7 @@ public final class RunIncidents {
     }
 
     private @Nullable Incident next(int step) {
-        long shownMs = travel.isPast() ? travel.wantedMs() : Long.MAX_VALUE;
+        long shownMs = travel.pastMs().orElse(Long.MAX_VALUE);
         List<Incident> inOrder = step < 0 ? known.reversed() : known;
         return inOrder.stream()
                 .filter(each -> step < 0 ? each.fromMs() < shownMs : each.fromMs() > shownMs)

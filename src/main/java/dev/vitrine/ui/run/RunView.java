@@ -159,6 +159,7 @@ public final class RunView implements AutoCloseable {
         Recording recording = travel.recording();
         long lastMs = Math.max(recording.lastMs(), model.nowMs());
         long firstMs = recording.size() == 0 ? lastMs : recording.firstMs();
+        long shownMs = travel.pastMs().orElse(lastMs);
         return new TimeBar.State(
                 traffic.paused(),
                 traffic.slowdown(),
@@ -166,14 +167,12 @@ public final class RunView implements AutoCloseable {
                 travel.isOver(),
                 firstMs,
                 travel.isPast() ? recording.lastMs() : lastMs,
-                travel.isPast() ? travel.wantedMs() : lastMs,
+                shownMs,
                 recording.isFull(),
                 travel.branches().runs(),
                 travel.branches().marks(),
                 troubles,
-                travel.isPast()
-                        ? model.snapshot().traffic().dates().at(travel.wantedMs())
-                        : traffic.dates().at(lastMs));
+                (travel.isPast() ? model.snapshot().traffic() : traffic).dates().at(shownMs));
     }
 
     /// Ends the updates.

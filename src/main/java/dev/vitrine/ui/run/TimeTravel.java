@@ -13,6 +13,7 @@ import dev.vitrine.ui.model.Futures;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Decides which moment of the run the window shows: the current state or the past. Recording
 /// continues while the past is shown. All methods are for the JavaFX thread.
@@ -137,7 +138,7 @@ public final class TimeTravel implements AutoCloseable {
 
     /// Moves the shown moment.
     public void goBy(long ms) {
-        goTo((past ? wantedMs : recording.lastMs()) + ms);
+        goTo(pastMs().orElse(recording.lastMs()) + ms);
     }
 
     public void goLive() {
@@ -189,9 +190,9 @@ public final class TimeTravel implements AutoCloseable {
         return shown;
     }
 
-    /// The requested moment of the past. The shown one follows.
-    public long wantedMs() {
-        return wantedMs;
+    /// The requested moment of the past, which the shown one follows; empty for the current state.
+    public OptionalLong pastMs() {
+        return past ? OptionalLong.of(wantedMs) : OptionalLong.empty();
     }
 
     @Override

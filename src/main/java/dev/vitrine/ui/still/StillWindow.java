@@ -45,7 +45,7 @@ final class StillWindow implements AutoCloseable {
         model().glossaryProperty().set(library.glossary());
         contents = StillRecords.of(player.run());
         history = player.run().workload().history();
-        window.showLessonView();
+        window.layout().open();
     }
 
     LessonModel model() {

@@ -110,7 +110,7 @@ final class RunViewTest {
         onFx(() -> {
             assertThat(shows(stored, ORDERS)).isFalse();
             assertThat(live.travel().isPast()).isFalse();
-            assertThat(stored.travel().wantedMs()).isEqualTo(recording.firstMs());
+            assertThat(stored.travel().pastMs().orElseThrow()).isEqualTo(recording.firstMs());
         });
     }
 

@@ -1,0 +1,51 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.panel.BusyNotice;
+import dev.vitrine.ui.panel.MetricRow;
+import dev.vitrine.ui.panel.TimeBar;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.RunIncidents;
+import dev.vitrine.ui.run.RunView;
+import dev.vitrine.ui.run.Session;
+
+/// Lets the bars, the panels and the lesson view follow the shown run. On the JavaFX thread.
+record RunFollower(
+        RunView view,
+        CurrentSession current,
+        RunIncidents incidents,
+        BusyNotice busy,
+        TimeBar timeBar,
+        ViewTabs tabs,
+        MetricRow metrics,
+        LessonLayout lesson)
+        implements RunView.Listener {
+    @Override
+    public void onFrame(long frameMs) {
+        Session running = current.session();
+        busy.setVisible(running != null && running.cluster().isLagging());
+        tabs.drawer().view().frame(frameMs);
+        lesson.frame(frameMs);
+    }
+
+    @Override
+    public void onSnapshot(Snapshot snapshot, long nowMs) {
+        current.observe(snapshot);
+        tabs.drawer().show(snapshot, nowMs);
+        metrics.show(snapshot, nowMs);
+        lesson.show(snapshot, nowMs);
+        onTick();
+    }
+
+    @Override
+    public void onTick() {
+        incidents.update();
+        timeBar.show(view.time(incidents.marks()));
+    }
+
+    @Override
+    public void onAnotherRun() {
+        tabs.forgetWhy();
+    }
+}

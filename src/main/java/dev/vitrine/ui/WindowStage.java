@@ -1,0 +1,38 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.ui.common.ScaledRoot;
+import dev.vitrine.ui.common.ScreenFit;
+import dev.vitrine.ui.common.WindowPreferences;
+
+import javafx.beans.value.ObservableBooleanValue;
+import javafx.geometry.Dimension2D;
+import javafx.scene.Scene;
+import javafx.stage.Screen;
+import javafx.stage.Stage;
+
+/// Puts the scene into a window of the operating system, and stores its size.
+///
+/// @param isLecture whether the window fills the screen for a lecture; that size is not stored
+record WindowStage(Scene scene, WindowPreferences preferences, ObservableBooleanValue isLecture) {
+    void show(Stage on) {
+        on.setTitle("Vitrine");
+        on.getIcons().addAll(WindowIcon.all());
+        on.setScene(scene);
+        on.setMinWidth(ScaledRoot.WIDTH_MIN);
+        on.setMinHeight(ScaledRoot.HEIGHT_MIN);
+        on.show();
+        scene.widthProperty().subscribe((was, now) -> keepSize());
+        scene.heightProperty().subscribe((was, now) -> keepSize());
+    }
+
+    private void keepSize() {
+        if (!isLecture.get()) {
+            Dimension2D size =
+                    ScreenFit.toStore(
+                            new Dimension2D(preferences.width(), preferences.height()),
+                            new Dimension2D(scene.getWidth(), scene.getHeight()),
+                            Screen.getPrimary().getVisualBounds());
+            preferences.size(size.getWidth(), size.getHeight());
+        }
+    }
+}

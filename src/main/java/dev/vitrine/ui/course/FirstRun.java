@@ -1,0 +1,46 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.common.WindowPreferences.Layout;
+import dev.vitrine.ui.run.RunFiles;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Starts what the window opens with: a file, a lesson, the first screen or free play.
+public record FirstRun(
+        Lessons lessons,
+        Sessions sessions,
+        LessonLayout layout,
+        RunFiles files,
+        RunTitle title,
+        WindowPreferences preferences) {
+    /// Also stores the user's layout from now on, for the next start.
+    public void start(StartOptions options) {
+        lessons.begin();
+        Path lesson = options.lesson();
+        Path run = options.run();
+        if (run != null) {
+            title.breadcrumb(() -> say("Opening %s …", run.getFileName()));
+            files.open(run, sessions::playFreely);
+        } else if (lesson != null ? !lessons.start(lesson, 1) : !welcomes(options)) {
+            sessions.playFreely();
+        }
+        layout.shownProperty()
+                .subscribe(
+                        isShown -> preferences.layout(isShown ? Layout.LESSONS : Layout.EXPLORE));
+    }
+
+    /// Opens the first screen, unless the user wants to explore.
+    private boolean welcomes(StartOptions options) {
+        boolean explores = preferences.layout().equals(Optional.of(Layout.EXPLORE));
+        if (!options.welcomes() || explores || !lessons.welcome()) {
+            return false;
+        }
+        layout.open();
+        layout.view().showLessons(!preferences.isFirstVisit());
+        return true;
+    }
+}

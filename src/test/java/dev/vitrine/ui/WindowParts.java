@@ -1,0 +1,137 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.common.FilePrompt;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.lecture.Lecture;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.panel.Drawer;
+import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.run.TimeTravel;
+
+import javafx.scene.Scene;
+import javafx.stage.Stage;
+
+import org.jspecify.annotations.Nullable;
+
+/// A window, and the way of tests to its parts. On the JavaFX thread.
+final class WindowParts implements AutoCloseable {
+    private final VitrineWindow window;
+
+    WindowParts(StartOptions options, WindowPreferences preferences, LessonLibrary library) {
+        window = new VitrineWindow(options, preferences, library);
+    }
+
+    /// Shows the window and starts the cluster.
+    void open(Stage on) {
+        window.open(on);
+    }
+
+    /// Shows the events of a hub, without a cluster for commands.
+    void watch(Stage on, EventHub hub) {
+        window.show(on);
+        window.view.attach(hub, null);
+    }
+
+    /// @param nowMs the engine's time
+    void show(Snapshot snapshot, long nowMs) {
+        window.view.show(snapshot, nowMs);
+    }
+
+    void toggleProjector() {
+        window.panels.toggleProjector();
+    }
+
+    void fork() {
+        window.sessions.fork();
+    }
+
+    Scene scene() {
+        return window.scene();
+    }
+
+    LessonModel lesson() {
+        return window.lesson();
+    }
+
+    LessonLayout layout() {
+        return window.layout();
+    }
+
+    Lessons lessons() {
+        return window.lessons;
+    }
+
+    Lecture lecture() {
+        return window.lecture;
+    }
+
+    WindowModel model() {
+        return window.view.model();
+    }
+
+    Snapshot shown() {
+        return window.view.model().snapshot();
+    }
+
+    DrawingView stage() {
+        return window.view.stage();
+    }
+
+    TimeTravel travel() {
+        return window.view.travel();
+    }
+
+    TopBar bar() {
+        return window.bar;
+    }
+
+    Panels panels() {
+        return window.panels;
+    }
+
+    ViewTabs tabs() {
+        return window.tabs;
+    }
+
+    Drawer drawer() {
+        return window.tabs.drawer();
+    }
+
+    Appearance appearance() {
+        return window.appearance;
+    }
+
+    Notifications notifications() {
+        return window.notifications;
+    }
+
+    FilePrompt files() {
+        return window.files;
+    }
+
+    /// The glossary of the layout that is shown.
+    GlossaryPanel glossary() {
+        return layout().isShown() ? layout().view().glossary() : window.glossary;
+    }
+
+    /// Null while the cluster starts.
+    @Nullable Session session() {
+        return window.current.session();
+    }
+
+    @Override
+    public void close() {
+        window.close();
+    }
+}
