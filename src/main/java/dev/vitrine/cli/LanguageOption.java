@@ -2,7 +2,6 @@ package dev.vitrine.cli;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.text.Texts;
 
 import org.jspecify.annotations.Nullable;
@@ -64,12 +63,9 @@ final class LanguageOption {
                                                 .orElse(", and no file of that name")));
     }
 
-    /// The texts of the stage. From now on all pictures are in the language of the lesson.
-    PanelTexts texts() {
-        LessonLibrary library = library();
-        PanelTexts texts = library.phrases();
-        Texts.use(library.language(), texts.translations(), library.sentences());
-        return texts;
+    /// From now on all pictures are in the language of the lesson.
+    void use() {
+        Texts.use(library().phrases());
     }
 
     Lesson read(Path lesson) {

@@ -135,7 +135,7 @@ final class Play implements Callable<Integer> {
             throws InterruptedException {
         LessonScreenshots.Format format = pictures.format();
         pictures.prepareFolder();
-        in.texts();
+        in.use();
         HeadlessDrawing.start();
         Consumer<Screenshot> take = pictures::write;
         EventHub hub = new EventHub();

@@ -11,7 +11,6 @@ import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.snapshot.Snapshot;
 
 import java.util.List;
@@ -25,12 +24,6 @@ public interface Audience {
     /// Whether there is a user who can resume time when it is paused.
     default boolean isPerson() {
         return false;
-    }
-
-    /// The texts around the lesson, in the student's language. The player uses them for
-    /// [#awaitRepair].
-    default PanelTexts texts() {
-        return PanelTexts.ENGLISH;
     }
 
     /// The cluster is ready and the first clients of the lesson run.

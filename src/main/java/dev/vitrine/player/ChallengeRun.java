@@ -1,5 +1,7 @@
 package dev.vitrine.player;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
@@ -8,8 +10,6 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.challenge.Activity;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.expression.Value;
-import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.run.action.ActionExecutor;
@@ -65,10 +65,9 @@ final class ChallengeRun {
         settle(audience);
         goOn();
         Map<String, String> before = settings.values(observer.now());
-        PanelTexts texts = audience.texts();
         executor.setLimits(action -> {
             if (!settings.allows(action)) {
-                throw new ClusterException(texts.say(PanelText.MAY_CHANGE_ONLY, names()));
+                throw new ClusterException(say("This challenge does not allow that. You may change only: %s.", names()));
             }
         });
         Map<String, String> open = audience.awaitChanges(challenge, settings);
@@ -83,7 +82,7 @@ final class ChallengeRun {
         }
         executor.setLimits(action -> {
             if (!(action instanceof Action.Time)) {
-                throw new ClusterException(texts.say(PanelText.TEST_RUNS));
+                throw new ClusterException(say("The test is running. Wait for its result."));
             }
         });
         settle(audience);
@@ -124,7 +123,7 @@ final class ChallengeRun {
         for (String client : stopped) {
             runner.perform(new Action.PauseClient(client), audience);
         }
-        Activity activity = new Activity(cluster, workload, timings, audience.texts());
+        Activity activity = new Activity(cluster, workload, timings);
         String[] busy = {""};
         boolean isSettled =
                 observer.await(
@@ -135,9 +134,8 @@ final class ChallengeRun {
                         Activity.SETTLES_MS_MAX);
         if (!isSettled) {
             throw new LessonFailedException(
-                    audience.texts()
-                            .say(
-                                    PanelText.NOT_SETTLED,
+                    say(
+                                    "After %d seconds the test still waits: %s",
                                     TimeUnit.MILLISECONDS.toSeconds(Activity.SETTLES_MS_MAX),
                                     busy[0]));
         }

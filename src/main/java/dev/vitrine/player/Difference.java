@@ -1,8 +1,10 @@
 package dev.vitrine.player;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.snapshot.Subject;
 
 import java.util.ArrayList;
@@ -15,33 +17,33 @@ import java.util.stream.Collectors;
 /// @param repairs the actions that restore it
 record Difference(Kind kind, Subject subject, boolean isController, List<Action> repairs) {
     enum Kind {
-        GONE(PanelText.NOT_RUNNING, PanelText.SOME_NOT_RUNNING),
-        PAUSED(PanelText.PAUSED, PanelText.SOME_PAUSED),
-        STOPPED_MESSAGES(PanelText.MESSAGES_STOPPED, PanelText.MESSAGES_STOPPED),
+        GONE(english("%s is not running, and this step needs it."), english("%s are not running, and this step needs them.")),
+        PAUSED(english("%s is paused, and this step needs it."), english("%s are paused, and this step needs them.")),
+        STOPPED_MESSAGES(english("Messages are stopped on their way, and this step needs them."), english("Messages are stopped on their way, and this step needs them.")),
         /// It runs, but the script has stopped it or has never started it.
-        UNEXPECTED(PanelText.ONLY_WITHOUT, PanelText.ONLY_WITHOUT);
+        UNEXPECTED(english("This step only works without %s."), english("This step only works without %s."));
 
-        private final PanelText ofOne;
-        private final PanelText ofSome;
+        private final String ofOne;
+        private final String ofSome;
 
-        Kind(PanelText ofOne, PanelText ofSome) {
+        Kind(String ofOne, String ofSome) {
             this.ofOne = ofOne;
             this.ofSome = ofSome;
         }
     }
 
     /// What is missing, with a sentence for each kind of difference.
-    static String sentence(List<Difference> all, PanelTexts texts) {
+    static String sentence(List<Difference> all) {
         List<String> sentences = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             List<String> names =
                     all.stream()
                             .filter(each -> each.kind == kind)
-                            .map(each -> each.name(texts))
+                            .map(each -> each.name())
                             .toList();
             if (!names.isEmpty()) {
                 sentences.add(
-                        texts.say(
+                        say(
                                 names.size() == 1 ? kind.ofOne : kind.ofSome,
                                 names.stream().collect(Collectors.joining(", "))));
             }
@@ -49,10 +51,10 @@ record Difference(Kind kind, Subject subject, boolean isController, List<Action>
         return String.join(" ", sentences);
     }
 
-    private String name(PanelTexts texts) {
+    private String name() {
         return switch (subject) {
             case Subject.OfNode(int node) ->
-                    texts.say(isController ? PanelText.CONTROLLER : PanelText.BROKER, node);
+                    say(isController ? "Controller %d" : "Broker %d", node);
             case Subject.OfClient(String client) -> client;
             default -> "";
         };

@@ -11,7 +11,6 @@ import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.snapshot.Snapshot;
 
 import java.util.List;
@@ -27,11 +26,6 @@ public abstract class ForwardingAudience implements Audience {
     @Override
     public boolean isPerson() {
         return next().isPerson();
-    }
-
-    @Override
-    public PanelTexts texts() {
-        return next().texts();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.vitrine.player;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.AnswerResult;
@@ -16,7 +18,6 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.ExpressionEvaluator;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
@@ -277,7 +278,7 @@ public final class Player implements AutoCloseable {
         for (Binding binding : step.lets()) {
             repairs.untilDone(
                     () -> observer.name(binding, Math.min(Wait.WITHIN_MS, waitMsMax)),
-                    audience.texts().say(PanelText.NOT_AS_NEEDED),
+                    say("The cluster is not yet in the state that this step needs."),
                     audience);
         }
         Step begun = step.withValues(observer.facts());
@@ -303,7 +304,7 @@ public final class Player implements AutoCloseable {
         Step ended = step.withValues(observer.facts());
         if (repairs.hasGivenUp()) {
             // The explanation would describe something that has not happened.
-            audience.onExplanation(audience.texts().say(repairs.whyGivenUp()));
+            audience.onExplanation(say(repairs.whyGivenUp()));
         } else if (!ended.explanation().isEmpty()) {
             audience.onExplanation(ended.explanation());
         }
@@ -321,7 +322,7 @@ public final class Player implements AutoCloseable {
         try {
             return AnswerChecker.of(asked, answer, observer.facts());
         } catch (LessonFailedException e) {
-            if (repairs.afterFailure(audience.texts().say(PanelText.NOT_AS_NEEDED), audience)
+            if (repairs.afterFailure(say("The cluster is not yet in the state that this step needs."), audience)
                     == Repairs.Next.END) {
                 throw e;
             }
@@ -383,7 +384,7 @@ public final class Player implements AutoCloseable {
             Expression until = wait.until().expression();
             long withinMs = Math.min(wait.withinMs(), waitMsMax);
             ExpressionEvaluator evaluator = observer.awaitTrue(until, withinMs, preview);
-            String stillWaiting = audience.texts().say(PanelText.STILL_WAITING, wait.text());
+            String stillWaiting = say("The lesson still waits for %s.", wait.text());
             while (!evaluator.holds(until)) {
                 switch (repairs.afterFailure(stillWaiting, audience)) {
                     case TRY_AGAIN -> {

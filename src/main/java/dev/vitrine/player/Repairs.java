@@ -1,9 +1,12 @@
 package dev.vitrine.player;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Wait;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.NodeStatus;
@@ -57,7 +60,7 @@ final class Repairs {
 
     private boolean hasGivenUp;
 
-    private PanelText whyGivenUp = PanelText.WENT_DIFFERENTLY;
+    private String whyGivenUp = english("The cluster was changed, so this step went differently. The lesson goes on.");
 
     Repairs(
             Cluster cluster,
@@ -87,12 +90,12 @@ final class Repairs {
     /// This step does not show what it was written for, so it gets no verdict.
     ///
     /// @param why what the student reads in place of its explanation
-    void giveUp(PanelText why) {
+    void giveUp(String why) {
         hasGivenUp = true;
         whyGivenUp = why;
     }
 
-    PanelText whyGivenUp() {
+    String whyGivenUp() {
         return whyGivenUp;
     }
 
@@ -147,7 +150,7 @@ final class Repairs {
     /// @param failure what has not happened, as a sentence
     Next afterFailure(String failure, Audience audience) throws InterruptedException {
         if (offers == OFFERS_MAX) {
-            giveUp(PanelText.WENT_DIFFERENTLY);
+            giveUp(english("The cluster was changed, so this step went differently. The lesson goes on."));
             return Next.GO_ON;
         }
         offers++;
@@ -162,7 +165,7 @@ final class Repairs {
         String sentence =
                 differences.isEmpty()
                         ? failure
-                        : Difference.sentence(differences, audience.texts());
+                        : Difference.sentence(differences);
         List<Action> repairs =
                 differences.stream().flatMap(each -> each.repairs().stream()).toList();
         if (!audience.awaitRepair(sentence, repairs)) {
@@ -180,7 +183,7 @@ final class Repairs {
             // What is still missing is offered again.
         }
         if (!repairs.isEmpty()) {
-            audience.onWait(audience.texts().say(PanelText.IN_SYNC_AGAIN));
+            audience.onWait(say("all replicas to be in sync again"));
             observer.await(this::isSettled, Wait.WITHIN_MS);
         }
         return true;

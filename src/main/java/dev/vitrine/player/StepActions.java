@@ -1,12 +1,15 @@
 package dev.vitrine.player;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.expression.ParsedExpression;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
@@ -131,7 +134,7 @@ final class StepActions {
     }
 
     private static String failed(Action action, Audience audience) {
-        return audience.texts().say(PanelText.DID_NOT_WORK, action.text());
+        return say("This did not work: %s.", action.text());
     }
 
     // ---- the student's turn --------------------------------------------------------------------
@@ -162,7 +165,7 @@ final class StepActions {
         List<Action> left = turn.open(observer.now());
         turn.done().forEach(script::add);
         if (turn.isOutOfOrder()) {
-            repairs.giveUp(PanelText.OTHER_ORDER);
+            repairs.giveUp(english("You did this in another order, so the step went differently. The lesson goes on."));
         }
         return left;
     }

@@ -4,7 +4,6 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
-import dev.vitrine.lesson.file.PanelTexts;
 
 import java.util.List;
 
@@ -90,11 +89,6 @@ public final class StepSkip extends ForwardingAudience {
     @Override
     public boolean awaitRepair(String missing, List<Action> repairs) throws InterruptedException {
         return user.awaitRepair(missing, repairs);
-    }
-
-    @Override
-    public PanelTexts texts() {
-        return user.texts();
     }
 
     @Override

@@ -20,47 +20,19 @@ import java.util.function.UnaryOperator;
 /// can name its placeholders in another order: `%2$s %1$s`. `TextsTest` lists texts that [#say]
 /// does not get and those that have no translation.
 public final class Texts {
-    private static final Language ENGLISH = new Language(Locale.ENGLISH, Map.of(), Map.of());
+    private static volatile Language language = Language.ENGLISH;
 
-    private static volatile Language language = ENGLISH;
+    /// The texts that were shown, by the English one. Each is an object of its own, so that [#use]
+    /// can tell it from a name that is spelled the same.
+    private static final Map<String, String> SAID = new ConcurrentHashMap<>();
 
     private Texts() {}
-
-    /// One language.
-    ///
-    /// @param said the texts that were shown, by the English one. Each is an object of its own, so
-    ///   that [#use] can tell it from a name that is spelled the same.
-    private record Language(
-            Locale locale,
-            char decimalPoint,
-            Map<String, String> translations,
-            Map<String, String> sentences,
-            Map<String, String> said) {
-        Language(Locale locale, Map<String, String> translations, Map<String, String> sentences) {
-            this(
-                    locale,
-                    DecimalFormatSymbols.getInstance(locale).getDecimalSeparator(),
-                    translations,
-                    sentences,
-                    new ConcurrentHashMap<>());
-        }
-
-        String say(String english) {
-            String known = said.get(english);
-            return known != null ? known : said.computeIfAbsent(english, this::translate);
-        }
-
-        @SuppressWarnings("StringOperationCanBeSimplified")
-        private String translate(String english) {
-            return new String(translations.getOrDefault(english, english));
-        }
-    }
 
     /// A text in the language of the window.
     ///
     /// @param english has a placeholder `%s` for each value
     public static String say(String english, @Nullable Object... values) {
-        String text = language.say(english);
+        String text = SAID.computeIfAbsent(english, key -> new String(language.translate(key)));
         return values.length == 0 ? text : fill(text, values);
     }
 
@@ -69,11 +41,13 @@ public final class Texts {
         return text;
     }
 
-    /// A sentence about events in the language of the window. The file `sentences.json` of a
-    /// language has the translations of the templates.
-    public static String sentence(Message message) {
-        Map<String, String> sentences = language.sentences();
-        return message.in(template -> sentences.getOrDefault(template, template));
+    /// A message in the language of the window.
+    public static String say(Message message) {
+        return message.in(language::translate);
+    }
+
+    public static Language language() {
+        return language;
     }
 
     public static Locale locale() {
@@ -82,21 +56,18 @@ public final class Texts {
 
     /// The character before the decimals of a number.
     public static char decimalPoint() {
-        return language.decimalPoint();
+        return DecimalFormatSymbols.getInstance(locale()).getDecimalSeparator();
     }
 
     /// Changes the language of all texts from now on.
     ///
-    /// @param code a tag such as `de` or `pt-BR`
-    /// @param translations of what [#say] gets, by the English text; texts without one stay English
-    /// @param sentences those of what [#sentence] gets
     /// @return replaces a text that [#say] gave out without values by the same one in the new
     ///   language, and leaves all others as they are
-    public static UnaryOperator<String> use(
-            String code, Map<String, String> translations, Map<String, String> sentences) {
+    public static UnaryOperator<String> use(Language next) {
         IdentityHashMap<String, String> shown = new IdentityHashMap<>();
-        language.said().forEach((english, text) -> shown.put(text, english));
-        language = new Language(Locale.forLanguageTag(code), translations, sentences);
+        SAID.forEach((english, text) -> shown.put(text, english));
+        language = next;
+        SAID.clear();
         return text -> {
             String english = shown.get(text);
             return english == null ? text : say(english);

@@ -1,5 +1,7 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.text.Language;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.text.Texts;
@@ -62,7 +64,7 @@ final class HandoutTest {
 
     @AfterEach
     void speakEnglish() {
-        Texts.use("en", Map.of(), Map.of());
+        Texts.use(Language.ENGLISH);
     }
 
     @Test

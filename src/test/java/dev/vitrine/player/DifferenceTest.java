@@ -2,7 +2,6 @@ package dev.vitrine.player;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.player.Difference.Kind;
 import dev.vitrine.projection.snapshot.Subject;
 
@@ -19,7 +18,7 @@ final class DifferenceTest {
                         new Difference(Kind.GONE, new Subject.OfNode(2), false, List.of()),
                         new Difference(Kind.GONE, new Subject.OfNode(4), true, List.of()));
 
-        assertThat(Difference.sentence(all, PanelTexts.ENGLISH))
+        assertThat(Difference.sentence(all))
                 .isEqualTo(
                         "Broker 2, Controller 4 are not running, and this step needs them."
                                 + " ann is paused, and this step needs it.");

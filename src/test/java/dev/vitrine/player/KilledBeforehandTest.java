@@ -14,8 +14,6 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.NodeStatus;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -140,7 +138,7 @@ final class KilledBeforehandTest {
             String story = String.join("\n", student.heard);
             assertThat(outcome.broken()).as(story).isEmpty();
             assertThat(student.heard)
-                    .doesNotContain(PanelTexts.ENGLISH.say(PanelText.WENT_DIFFERENTLY));
+                    .doesNotContain("The cluster was changed, so this step went differently. The lesson goes on.");
             // The explanations belong to these answers.
             assertThat(choices(lesson, outcome.answers()))
                     .as(story)

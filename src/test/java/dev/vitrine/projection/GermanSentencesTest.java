@@ -1,5 +1,7 @@
 package dev.vitrine.projection;
 
+import dev.vitrine.text.Language;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -21,12 +23,12 @@ final class GermanSentencesTest {
 
     @BeforeEach
     void speakGerman() {
-        Texts.use("de", Map.of(), LessonLibrary.shipped("de").sentences());
+        Texts.use(LessonLibrary.shipped("de").phrases());
     }
 
     @AfterEach
     void speakEnglish() {
-        Texts.use("en", Map.of(), Map.of());
+        Texts.use(Language.ENGLISH);
     }
 
     @Test
@@ -46,7 +48,7 @@ final class GermanSentencesTest {
 
     @Test
     void reasonWithASettingIsTranslated() {
-        assertThat(Texts.sentence(ReasonText.message(new Reason.FetchTimedOut(1, 2000))))
+        assertThat(Texts.say(ReasonText.message(new Reason.FetchTimedOut(1, 2000))))
                 .isEqualTo(
                         "keine Antwort von Knoten 1 seit controller.quorum.fetch.timeout.ms ="
                                 + " 2000");
@@ -77,6 +79,6 @@ final class GermanSentencesTest {
 
     private String lineAfter(Event event) {
         projector.apply(event);
-        return Texts.sentence(projector.snapshot().activity().getLast().message());
+        return Texts.say(projector.snapshot().activity().getLast().message());
     }
 }

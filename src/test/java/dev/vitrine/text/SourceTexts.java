@@ -11,6 +11,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.ThrowTree;
+import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
@@ -41,14 +42,13 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
     private static final String VALUE = "\0";
 
     /// The methods that translate a text, or mark one that is translated later.
-    private static final Set<String> TRANSLATING = Set.of("say", "english", "Texts.say");
+    private static final Set<String> TRANSLATING = Set.of("say", "english", "Texts.say", "Message.of");
 
     /// The methods of `NumberFormats` that translate a noun and its plural.
     private static final Set<String> COUNTING =
             Set.of("count", "noun", "NumberFormats.count", "NumberFormats.noun");
 
-    /// Enums whose constants begin with a text to translate.
-    private static final Set<String> NAMED = Set.of("PanelText", "StageText", "ShortCauseText");
+    
 
     /// Calls whose texts nobody sees in the window: logs, names of styles and files, comparisons.
     private static final Pattern UNSEEN =
@@ -168,14 +168,6 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
 
         @Override
         public Void visitNewClass(NewClassTree made, Void unused) {
-            if (translating.equals(TRANSLATING)
-                    && NAMED.contains(made.getIdentifier().toString())
-                    && !made.getArguments().isEmpty()) {
-                for (String text : choices(made.getArguments().getFirst())) {
-                    translatable.putIfAbsent(text, place(made));
-                }
-                return null;
-            }
             return made.getIdentifier().toString().endsWith("Exception")
                     ? null
                     : super.visitNewClass(made, null);
@@ -211,7 +203,8 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
                                     forms(choice.getFalseExpression()).stream())
                             .distinct()
                             .toList();
-            case BinaryTree sum when sum.getKind() == Tree.Kind.PLUS ->
+            case SwitchExpressionTree choice -> choice.getCases().stream().flatMap(each -> each.getBody() instanceof ExpressionTree result ? forms(result).stream() : Stream.of(VALUE)).toList();
+case BinaryTree sum when sum.getKind() == Tree.Kind.PLUS ->
                     forms(sum.getLeftOperand()).stream()
                             .flatMap(left ->
                                     forms(sum.getRightOperand()).stream()

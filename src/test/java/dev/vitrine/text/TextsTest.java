@@ -28,7 +28,6 @@ import java.util.function.UnaryOperator;
 final class TextsTest {
     private static final Path CODE = Path.of("src/main/java/dev/vitrine");
     private static final Path PHRASES = Path.of("scenarios/phrases.json");
-    private static final Path SENTENCES = Path.of("scenarios/sentences.json");
 
     /// Sources whose texts nobody reads in the window: files, style sheets and commands.
     private static final Set<String> UNSEEN =
@@ -48,7 +47,7 @@ final class TextsTest {
 
     @AfterEach
     void speakEnglish() {
-        Texts.use("en", Map.of(), Map.of());
+        Texts.use(Language.ENGLISH);
     }
 
     @ParameterizedTest
@@ -77,26 +76,20 @@ final class TextsTest {
     @Test
     void fileListsEveryTextWithItsClass() throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
-        for (String folder : List.of("lesson/file", "projection/cause", "ui", "run")) {
+        for (String folder : List.of("lesson/challenge", "player", "ui", "run")) {
             add(texts, SourceTexts.in(CODE.resolve(folder)));
         }
         FxmlTexts.read().translatable().forEach(texts::putIfAbsent);
 
-        assertListed(PHRASES, texts);
-    }
-
-    @Test
-    void fileListsEverySentenceWithItsClass() throws IOException {
-        Map<String, String> sentences = new LinkedHashMap<>();
         for (String name : List.of("event", "fault", "projection")) {
-            add(sentences, SourceTexts.templatesIn(CODE.resolve(name)));
+            add(texts, SourceTexts.templatesIn(CODE.resolve(name)));
         }
         for (Limits.Limit limit : Limits.all()) {
-            sentences.putIfAbsent(limit.of(), "limits.txt");
-            sentences.putIfAbsent(limit.beyond(), "limits.txt");
+            texts.putIfAbsent(limit.of(), "limits.txt");
+            texts.putIfAbsent(limit.beyond(), "limits.txt");
         }
 
-        assertListed(SENTENCES, sentences);
+        assertListed(PHRASES, texts);
     }
 
     private static void add(Map<String, String> texts, SourceTexts found) {
@@ -119,9 +112,9 @@ final class TextsTest {
                 .isEqualTo(texts);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"phrases.json", "sentences.json"})
-    void everyLanguageTranslatesAllTextsAndNoOthers(String name) throws IOException {
+    @Test
+    void everyLanguageTranslatesAllTextsAndNoOthers() throws IOException {
+        String name = "phrases.json";
         Set<String> texts = read(PHRASES.resolveSibling(name)).keySet();
         for (String language : LessonLibrary.shipped("en").languages()) {
             if (!language.equals("en")) {
@@ -139,7 +132,7 @@ final class TextsTest {
 
     @Test
     void regionOfALanguageDecidesHowNumbersAreWritten() {
-        Texts.use("de-CH", Map.of(), Map.of());
+        Texts.use(Language.of("de-CH", Map.of()));
 
         assertThat(Texts.locale().getCountry()).isEqualTo("CH");
         assertThat(Texts.decimalPoint()).isEqualTo('.');
@@ -147,7 +140,7 @@ final class TextsTest {
 
     @Test
     void translationCanChangeTheOrderOfValues() {
-        Texts.use("de", Map.of("%s of %s", "%2$s: %1$s"), Map.of());
+        Texts.use(Language.of("de", Map.of("%s of %s", "%2$s: %1$s")));
 
         assertThat(Texts.say("%s of %s", 3, "orders")).isEqualTo("orders: 3");
         assertThat(Texts.say("100 % of %s", "it")).isEqualTo("100 % of it");
@@ -156,22 +149,20 @@ final class TextsTest {
 
     @Test
     void messagesInValuesAreTranslatedButNamesAreNot() {
-        Texts.use(
-                "de",
-                Map.of(),
+        Texts.use(Language.of("de",
                 Map.of(
                         "broker %s", "Broker %s",
                         "%s leads %s", "%2$s wird von %1$s geleitet",
                         " since %s s", " seit %s s",
-                        "the log", "das Log"));
+                        "the log", "das Log")));
         Message leads =
                 Message.of("%s leads %s", Message.of("broker %s", 2), "the log")
                         .then(Message.of(" since %s s", 3));
 
-        assertThat(Texts.sentence(leads)).isEqualTo("the log wird von Broker 2 geleitet seit 3 s");
+        assertThat(Texts.say(leads)).isEqualTo("the log wird von Broker 2 geleitet seit 3 s");
         assertThat(leads).hasToString("broker 2 leads the log since 3 s");
-        assertThat(Texts.sentence(Message.of("nobody knows"))).isEqualTo("nobody knows");
-        assertThat(Texts.sentence(Message.plain("the log"))).isEqualTo("the log");
+        assertThat(Texts.say(Message.of("nobody knows"))).isEqualTo("nobody knows");
+        assertThat(Texts.say(Message.plain("the log"))).isEqualTo("the log");
     }
 
     @Test
@@ -183,10 +174,10 @@ final class TextsTest {
 
     @Test
     void shownTextsChangeTheirLanguageButNamesDoNot() {
-        UnaryOperator<String> german = Texts.use("de", Map.of("orders", "Bestellungen"), Map.of());
+        UnaryOperator<String> german = Texts.use(Language.of("de", Map.of("orders", "Bestellungen")));
         String shown = Texts.say("orders");
 
-        UnaryOperator<String> english = Texts.use("en", Map.of(), Map.of());
+        UnaryOperator<String> english = Texts.use(Language.ENGLISH);
 
         assertThat(shown).isEqualTo("Bestellungen");
         assertThat(english.apply(shown)).isEqualTo("orders");

@@ -1,5 +1,11 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.text.Texts;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import dev.vitrine.text.BackToEnglish;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Challenge;
@@ -39,6 +45,7 @@ import java.util.stream.Stream;
 /// and reach the button, whatever the size of the window and of the text. `-Dlessons=epochs,racks`
 /// selects lessons.
 @Tag("slow")
+@ExtendWith(BackToEnglish.class)
 final class LessonFitsTest {
     /// A lower stage could not show anything.
     private static final double STAGE_HEIGHT_MIN = 100;
@@ -95,7 +102,8 @@ final class LessonFitsTest {
         Fx.on(() -> {
             window.appearance().setPercent(percent);
             window.scene().getRoot().resize(width, height);
-            window.lesson().phrasesProperty().set(library.phrases());
+            Texts.use(library.phrases());
+window.lesson().languageProperty().set(Texts.language());
             return true;
         });
         List<String> found = new ArrayList<>();
@@ -120,7 +128,8 @@ final class LessonFitsTest {
                 Fx.on(() -> {
                     window.appearance().setPercent(percent);
                     window.scene().getRoot().resize(width, 720);
-                    window.lesson().phrasesProperty().set(library.phrases());
+                    Texts.use(library.phrases());
+window.lesson().languageProperty().set(Texts.language());
                     window.lesson()
                             .begin(library.open(library.find("kill-the-leader").orElseThrow()));
                     CannedWindow.settle(window);
@@ -152,7 +161,8 @@ final class LessonFitsTest {
             window.appearance().setLecture(true);
             window.lesson().setLecture(true);
             window.scene().getRoot().resize(width, height);
-            window.lesson().phrasesProperty().set(library.phrases());
+            Texts.use(library.phrases());
+window.lesson().languageProperty().set(Texts.language());
             return true;
         });
         List<String> found = new ArrayList<>();

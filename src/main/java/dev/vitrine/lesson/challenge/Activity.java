@@ -1,10 +1,10 @@
 package dev.vitrine.lesson.challenge;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.projection.snapshot.GroupState;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -56,7 +56,6 @@ public final class Activity {
 
     private final Cluster cluster;
     private final Workload workload;
-    private final PanelTexts texts;
     private final int factor;
     private @Nullable Progress last;
     private long sinceMs;
@@ -69,11 +68,9 @@ public final class Activity {
             List<Object> clients,
             List<Object> groups) {}
 
-    /// @param texts the language of what [#next] returns
-    public Activity(Cluster cluster, Workload workload, TimingPreset timings, PanelTexts texts) {
+    public Activity(Cluster cluster, Workload workload, TimingPreset timings) {
         this.cluster = cluster;
         this.workload = workload;
-        this.texts = texts;
         this.factor = timings == TimingPreset.PRODUCTION ? PRODUCTION_FACTOR : 1;
     }
 
@@ -95,7 +92,7 @@ public final class Activity {
             }
         }
         long stillMs = hasFaults ? STILL_WITH_FAULTS_MS * factor : STILL_MS + processingMs();
-        return nowMs - sinceMs < stillMs ? texts.say(PanelText.CLIENTS_WORK) : "";
+        return nowMs - sinceMs < stillMs ? say("something still changes") : "";
     }
 
     /// Whether something is left to do that the cluster can do, however long it has been still.
@@ -109,28 +106,28 @@ public final class Activity {
 
     private String busy(Snapshot now) {
         if (!now.controller().isKnown()) {
-            return texts.say(PanelText.NO_CONTROLLER);
+            return say("there is no active controller");
         }
         for (NodeView node : now.nodes()) {
             if (node.broker() && !runs(node) && !node.fenced()) {
-                return texts.say(PanelText.DEATH_UNNOTICED, node.id());
+                return say("the controller has not noticed that broker %d is dead", node.id());
             }
         }
         for (TopicView topic : now.topics()) {
             for (PartitionView partition : topic.partitions()) {
                 if (isBusy(partition, now)) {
-                    return texts.say(PanelText.COPIES, partition.id());
+                    return say("not all running replicas of %s are in sync", partition.id());
                 }
             }
         }
         for (GroupView group : now.groups()) {
             if (isBusy(group, now)) {
-                return texts.say(PanelText.REBALANCES, group.name());
+                return say("the group %s is still working", group.name());
             }
         }
         for (ClientView client : now.clients()) {
             if (isWaiting(client, now)) {
-                return texts.say(PanelText.CLIENT_WAITS, client.name());
+                return say("%s still waits for an answer", client.name());
             }
         }
         return "";

@@ -1,5 +1,7 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.text.Language;
+
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.json.Json;
@@ -57,8 +59,8 @@ public final class LessonLibrary {
                     WELCOME,
                     GLOSSARY,
                     WORDS,
-                    PanelTexts.FILE,
-                    PanelTexts.SENTENCES,
+                    Phrases.FILE,
+                    Phrases.SENTENCES,
                     Schema.FILE);
 
     /// Labels that would distract in other lessons than those that explain them.
@@ -292,21 +294,15 @@ public final class LessonLibrary {
         return known.terms();
     }
 
-    /// The texts of the lesson panel.
+    /// The texts of the window in this language.
     ///
-    /// @throws LessonFileException if the file with the translations has a mistake
-    public PanelTexts phrases() {
-        return translated(folder.resolve(PanelTexts.FILE), PanelTexts::read)
-                .orElse(PanelTexts.ENGLISH);
-    }
-
-    /// The translations of sentences about events, by the English sentence.
-    ///
-    /// @throws LessonFileException if the file with the translations has a mistake
-    public Map<String, String> sentences() {
-        return translated(folder.resolve(PanelTexts.SENTENCES), PanelTexts::read)
-                .orElse(PanelTexts.ENGLISH)
-                .translations();
+    /// @throws LessonFileException if a file with the translations has a mistake
+    public Language phrases() {
+        Map<String, String> all = new LinkedHashMap<>();
+        for (String name : List.of(Phrases.SENTENCES, Phrases.FILE)) {
+            translated(folder.resolve(name), Phrases::read).ifPresent(all::putAll);
+        }
+        return Language.of(language, all);
     }
 
     /// The terms in this language. It explains nothing if the folder has no glossary.

@@ -47,8 +47,8 @@ public final class LessonValidator {
     private String read(String text) {
         Path folder = file.toAbsolutePath().resolveSibling("");
         Path original = folder.resolveSibling(source);
-        if (LessonLibrary.isLanguage(folder) && PanelTexts.isOne(source)) {
-            PanelTexts.read(translationName(), text);
+        if (LessonLibrary.isLanguage(folder) && Phrases.isOne(source)) {
+            Phrases.read(translationName(), text);
             return translation(text, names(Json.parse(source, LessonReader.textOf(original))));
         }
         if (source.equals(LessonLibrary.WORDS)) {
@@ -71,7 +71,7 @@ public final class LessonValidator {
             case LessonLibrary.COURSE -> course(text);
             case Schema.FILE -> schema(text);
             case LessonLibrary.GLOSSARY -> glossary(text);
-            case PanelTexts.FILE, PanelTexts.SENTENCES ->
+            case Phrases.FILE, Phrases.SENTENCES ->
                     "a list of " + Quantity.of(names(Json.parse(source, text)).size(), "text");
             default -> lesson(text);
         };

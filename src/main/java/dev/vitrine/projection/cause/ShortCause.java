@@ -1,35 +1,7 @@
 package dev.vitrine.projection.cause;
 
-import static dev.vitrine.projection.cause.ShortCauseText.ASSIGNED;
-import static dev.vitrine.projection.cause.ShortCauseText.ASSIGNED_AGAIN;
-import static dev.vitrine.projection.cause.ShortCauseText.BROKER_BACK;
-import static dev.vitrine.projection.cause.ShortCauseText.BROKER_SILENT;
-import static dev.vitrine.projection.cause.ShortCauseText.BROKER_STARTED;
-import static dev.vitrine.projection.cause.ShortCauseText.BROKER_STOPPING;
-import static dev.vitrine.projection.cause.ShortCauseText.COMPACTED;
-import static dev.vitrine.projection.cause.ShortCauseText.COPIED_ALL;
-import static dev.vitrine.projection.cause.ShortCauseText.COPIES_SLOWLY;
-import static dev.vitrine.projection.cause.ShortCauseText.DELETED;
-import static dev.vitrine.projection.cause.ShortCauseText.DELETED_THEM;
-import static dev.vitrine.projection.cause.ShortCauseText.HAD_OTHER_RECORDS;
-import static dev.vitrine.projection.cause.ShortCauseText.IN_SYNC;
-import static dev.vitrine.projection.cause.ShortCauseText.LEADS;
-import static dev.vitrine.projection.cause.ShortCauseText.LEADS_AGAIN;
-import static dev.vitrine.projection.cause.ShortCauseText.LEADS_NOW;
-import static dev.vitrine.projection.cause.ShortCauseText.LEADS_UNCLEANLY;
-import static dev.vitrine.projection.cause.ShortCauseText.LOST;
-import static dev.vitrine.projection.cause.ShortCauseText.MEMBER_JOINED;
-import static dev.vitrine.projection.cause.ShortCauseText.MEMBER_LEFT;
-import static dev.vitrine.projection.cause.ShortCauseText.MEMBER_SILENT;
-import static dev.vitrine.projection.cause.ShortCauseText.MEMBER_SLOW;
-import static dev.vitrine.projection.cause.ShortCauseText.NOBODY_LEADS;
-import static dev.vitrine.projection.cause.ShortCauseText.NOBODY_LEADS_NOW;
-import static dev.vitrine.projection.cause.ShortCauseText.NOBODY_READS;
-import static dev.vitrine.projection.cause.ShortCauseText.OTHERS_LEAD;
-import static dev.vitrine.projection.cause.ShortCauseText.OUT_OF_SYNC;
-import static dev.vitrine.projection.cause.ShortCauseText.TOO_MANY;
-import static dev.vitrine.projection.cause.ShortCauseText.TOO_OLD;
-import static dev.vitrine.projection.cause.ShortCauseText.WAITS;
+import dev.vitrine.text.Message;
+
 
 import dev.vitrine.event.Event.PartitionChanged;
 import dev.vitrine.event.Reason;
@@ -59,34 +31,20 @@ public final class ShortCause {
     ///
     /// @param seq the number of the change: it grows with each change, and the view *Why?* shows
     ///   its whole cause
-    public record Sentence(long seq, long atMs, String text, Subject about) {}
-
-    /// Gives the texts in a language.
-    @FunctionalInterface
-    public interface Texts {
-        /// @param values for each `%s`
-        String say(ShortCauseText text, Object... values);
-    }
+    public record Sentence(long seq, long atMs, Message text, Subject about) {}
 
     /// @param rank the more important of two changes at the same time has the higher one
-    private record Found(ClusterChange change, int rank, String text) {}
+    private record Found(ClusterChange change, int rank, Message text) {}
 
     private final List<ClusterChange> changes;
-    private final Texts texts;
 
-    private ShortCause(List<ClusterChange> changes, Texts texts) {
+    private ShortCause(List<ClusterChange> changes) {
         this.changes = changes;
-        this.texts = texts;
     }
 
     /// @return empty before anything happened that matters to a student
-    public static Optional<Sentence> of(Snapshot snapshot, Texts texts) {
-        return new ShortCause(snapshot.diagnostics().changes(), texts).newest();
-    }
-
-    /// In English.
     public static Optional<Sentence> of(Snapshot snapshot) {
-        return of(snapshot, (text, values) -> String.format(text.english(), values));
+        return new ShortCause(snapshot.diagnostics().changes()).newest();
     }
 
     private Optional<Sentence> newest() {
@@ -107,7 +65,7 @@ public final class ShortCause {
                         new Sentence(
                                 found.change.seq(),
                                 found.change.atMs(),
-                                found.text + ".",
+                                Message.of("%s.", found.text),
                                 found.change.about()));
     }
 
@@ -121,31 +79,22 @@ public final class ShortCause {
 
     private @Nullable Found explain(ClusterChange change) {
         return switch (change.effect()) {
-            case ChangeEffect.RecordsLost() -> found(change, 4, LOST, partition(change));
+            case ChangeEffect.RecordsLost() -> new Found(change, 4, Message.of("%s lost records, because its leader does not have them", partition(change)));
             case ChangeEffect.PartitionMoved moved -> partition(change, moved);
             case ChangeEffect.LogTruncated(int broker) ->
                     found(
                             change,
                             2,
-                            texts.say(HAD_OTHER_RECORDS, broker, partition(change)),
-                            texts.say(DELETED_THEM));
+                            Message.of("Broker %s had records that the leader of %s does not have", broker, partition(change)),
+                            Message.of("so it deleted them"));
             case ChangeEffect.RecordsDeleted(long before, Reason why) ->
-                    found(
-                            change,
-                            1,
-                            switch (why) {
-                                case Reason.RecordsTooOld _ -> TOO_OLD;
-                                case Reason.LogTooLarge _ -> TOO_MANY;
-                                default -> DELETED;
-                            },
-                            partition(change),
-                            before);
-            case ChangeEffect.LogCompacted() -> found(change, 1, COMPACTED, partition(change));
+                    new Found(change, 1, Message.of(switch (why) { case Reason.RecordsTooOld _ -> "Kafka deleted the records of %s before offset %s, because they were too old"; case Reason.LogTooLarge _ -> "Kafka deleted the records of %s before offset %s, because there were too many"; default -> "The records of %s before offset %s were deleted"; }, partition(change), before));
+            case ChangeEffect.LogCompacted() -> new Found(change, 1, Message.of("Kafka deleted records of %s, because newer ones have the same key", partition(change)));
             case ChangeEffect.GroupAssigned(boolean isFirst) ->
-                    group(change, isFirst ? ASSIGNED : ASSIGNED_AGAIN);
+                    group(change, Message.of(isFirst ? "so its partitions were shared out" : "so its partitions were shared out again"));
             case ChangeEffect.GroupHeldBack(TopicPartition id) ->
-                    found(change, 1, WAITS, ((Subject.OfGroup) change.about()).group(), id);
-            case ChangeEffect.GroupEmptied() -> group(change, NOBODY_READS);
+                    new Found(change, 1, Message.of("The group %s waits, because a transaction in %s is still open", ((Subject.OfGroup) change.about()).group(), id));
+            case ChangeEffect.GroupEmptied() -> group(change, Message.of("so nobody reads its partitions now"));
             case ChangeEffect.None _,
                     ChangeEffect.BrokerFenced _,
                     ChangeEffect.MemberJoined _,
@@ -154,12 +103,8 @@ public final class ShortCause {
         };
     }
 
-    private Found found(ClusterChange change, int rank, ShortCauseText text, Object... values) {
-        return new Found(change, rank, texts.say(text, values));
-    }
-
-    private static Found found(ClusterChange change, int rank, String cause, String effect) {
-        return new Found(change, rank, cause + ", " + effect);
+    private static Found found(ClusterChange change, int rank, Message cause, Message effect) {
+        return new Found(change, rank, Message.of("%s, %s", cause, effect));
     }
 
     private static String partition(ClusterChange change) {
@@ -189,26 +134,26 @@ public final class ShortCause {
                 moved.why() instanceof Reason.EligibleLeaderElected(Reason of) ? of : moved.why();
         if (why instanceof Reason.LeaderElectedUncleanly
                 || why instanceof Reason.UncleanElectionAllowed) {
-            return found(change, 4, LEADS_UNCLEANLY, leader, partition);
+            return new Found(change, 4, Message.of("Broker %s now leads %s although it was not in sync, because no other could", leader, partition));
         }
         if (why instanceof Reason.LeadersBalanced) {
-            return found(change, 3, LEADS_AGAIN, leader, partition);
+            return new Found(change, 3, Message.of("Broker %s is in sync again, so it leads %s again", leader, partition));
         }
-        String cause = whyBroker(change, why);
+        Message cause = whyBroker(change, why);
         if (cause == null) {
             return leader < 0
-                    ? found(change, 3, NOBODY_LEADS_NOW, partition)
-                    : found(change, 3, LEADS_NOW, leader, partition);
+                    ? new Found(change, 3, Message.of("%s has no leader now", partition))
+                    : new Found(change, 3, Message.of("Broker %s now leads %s", leader, partition));
         }
         if (leader < 0) {
-            return found(change, 3, cause, texts.say(NOBODY_LEADS, partition));
+            return found(change, 3, cause, Message.of("so %s has no leader now", partition));
         }
         int moves = movedWith(change, moved.before().leader());
         return found(
                 change,
                 3,
                 cause,
-                moves == 1 ? texts.say(LEADS, leader, partition) : texts.say(OTHERS_LEAD, moves));
+                moves == 1 ? Message.of("so broker %s now leads %s", leader, partition) : Message.of("so %s partitions now have other leaders", moves));
     }
 
     /// How many partitions lost this leader to another for the same cause.
@@ -232,18 +177,18 @@ public final class ShortCause {
     private @Nullable Found inSync(ClusterChange change, ChangeEffect.PartitionMoved moved) {
         List<Integer> joined = without(moved.now(), moved.before());
         if (!joined.isEmpty()) {
-            return found(change, 1, texts.say(COPIED_ALL, joined.getFirst()), texts.say(IN_SYNC));
+            return found(change, 1, Message.of("Broker %s copied everything", joined.getFirst()), Message.of("so it is in sync again"));
         }
         List<Integer> left = without(moved.before(), moved.now());
         if (left.isEmpty()) {
             return null;
         }
-        String cause = whyBroker(change, moved.why());
+        Message cause = whyBroker(change, moved.why());
         return found(
                 change,
                 1,
-                cause == null ? texts.say(COPIES_SLOWLY, left.getFirst()) : cause,
-                texts.say(OUT_OF_SYNC));
+                cause == null ? Message.of("Broker %s copied too slowly", left.getFirst()) : cause,
+                Message.of("so it is no longer in sync"));
     }
 
     /// The in-sync replicas of one that the other does not have.
@@ -252,7 +197,7 @@ public final class ShortCause {
     }
 
     /// What happened to the broker that a reason names; null when it names none.
-    private @Nullable String whyBroker(ClusterChange change, Reason why) {
+    private @Nullable Message whyBroker(ClusterChange change, Reason why) {
         return switch (why) {
             case Reason.BrokerFenced(int broker) -> {
                 ClusterChange fencing = CauseChain.find(changes, change.cause());
@@ -260,12 +205,12 @@ public final class ShortCause {
                                 && fencing.effect()
                                         instanceof ChangeEffect.BrokerFenced(int _, Reason reason)
                                 && reason instanceof Reason.BrokerSessionTimedOut(long timeoutMs)
-                        ? texts.say(BROKER_SILENT, broker, seconds(timeoutMs))
-                        : texts.say(BROKER_STOPPING, broker);
+                        ? Message.of("Broker %s was silent for %s s", broker, seconds(timeoutMs))
+                        : Message.of("Broker %s is shutting down", broker);
             }
-            case Reason.BrokerStopping(int broker) -> texts.say(BROKER_STOPPING, broker);
-            case Reason.BrokerRestarted(int broker, boolean _) -> texts.say(BROKER_STARTED, broker);
-            case Reason.BrokerUnfenced(int broker) -> texts.say(BROKER_BACK, broker);
+            case Reason.BrokerStopping(int broker) -> Message.of("Broker %s is shutting down", broker);
+            case Reason.BrokerRestarted(int broker, boolean _) -> Message.of("Broker %s started again", broker);
+            case Reason.BrokerUnfenced(int broker) -> Message.of("Broker %s answers again", broker);
             default -> null;
         };
     }
@@ -278,24 +223,24 @@ public final class ShortCause {
     // ---- groups --------------------------------------------------------------------------------
 
     /// Null when no member joined or left: then the step belongs to an earlier change.
-    private @Nullable Found group(ClusterChange change, ShortCauseText effect) {
+    private @Nullable Found group(ClusterChange change, Message effect) {
         String group = change.about() instanceof Subject.OfGroup(String name) ? name : "";
         ClusterChange member = newestMember(change);
-        String cause =
+        Message cause =
                 switch (member == null ? ChangeEffect.NONE : member.effect()) {
                     case ChangeEffect.MemberJoined(String client) ->
-                            texts.say(MEMBER_JOINED, client, group);
+                            Message.of("%s joined the group %s", client, group);
                     case ChangeEffect.MemberLeft(String client, Reason why) ->
                             switch (why) {
                                 case Reason.MemberSessionTimedOut(String _, long timeoutMs) ->
-                                        texts.say(MEMBER_SILENT, client, seconds(timeoutMs), group);
+                                        Message.of("%s was silent for %s s and left the group %s", client, seconds(timeoutMs), group);
                                 case Reason.RebalanceTimedOut _ ->
-                                        texts.say(MEMBER_SLOW, client, group);
-                                default -> texts.say(MEMBER_LEFT, client, group);
+                                        Message.of("%s was too slow and left the group %s", client, group);
+                                default -> Message.of("%s left the group %s", client, group);
                             };
                     default -> null;
                 };
-        return cause == null ? null : found(change, 1, cause, texts.say(effect));
+        return cause == null ? null : found(change, 1, cause, effect);
     }
 
     /// The newest member that joined or left among the causes of a group's step.

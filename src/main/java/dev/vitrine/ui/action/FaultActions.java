@@ -1,7 +1,6 @@
 package dev.vitrine.ui.action;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultDescription;
@@ -26,7 +25,7 @@ public record FaultActions(CurrentSession current) {
         }
         current.command(
                 now -> now.apply(fault),
-                new Undo.Step(sentence(description.undone()), back(fault)));
+                new Undo.Step(say(description.undone()), back(fault)));
     }
 
     private static FaultDescription describe(Fault fault) {
@@ -68,7 +67,7 @@ public record FaultActions(CurrentSession current) {
         List<Fault> others = before.stream().filter(each -> !each.equals(fault)).toList();
         current.command(
                 now -> restore(now, others),
-                new Undo.Step(sentence(describe(end).undone()), now -> restore(now, before)));
+                new Undo.Step(say(describe(end).undone()), now -> restore(now, before)));
     }
 
     /// Ends the faults in effect that are not wanted, and applies those wanted that are missing.

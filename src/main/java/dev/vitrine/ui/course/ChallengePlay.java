@@ -1,5 +1,7 @@
 package dev.vitrine.ui.course;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
@@ -8,7 +10,6 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.ForwardingAudience;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -136,7 +137,7 @@ final class ChallengePlay extends ForwardingAudience {
 
     @Override
     public void onStandstill() {
-        String waits = texts().say(PanelText.WAITING_FOR, texts().say(PanelText.TIME_TO_GO_ON));
+        String waits = say("Waiting for %s …", say("you to resume time"));
         lesson.show(() -> challenge.eventProperty().set(waits));
     }
 
@@ -163,7 +164,7 @@ final class ChallengePlay extends ForwardingAudience {
         lesson.show(() -> {
             challenge.eventProperty().set("");
             if (!outcome.broken().isEmpty()) {
-                challenge.eventProperty().set(texts().say(PanelText.NO_RESULT, outcome.broken()));
+                challenge.eventProperty().set(say("The test has no result: %s.", outcome.broken()));
                 challenge.stateProperty().set(State.BROKEN);
             } else if (outcome.passed()) {
                 challenge.stateProperty().set(State.PASSED);

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.cause.ShortCause;
 import dev.vitrine.projection.cause.ShortCause.Sentence;
 import dev.vitrine.projection.snapshot.Diagnostics;
@@ -33,14 +32,14 @@ final class LatestCause {
 
     /// @param known the terms that are explained; null for all
     /// @param frameMs the pulse's time
-    void take(Snapshot next, PanelTexts texts, @Nullable Set<Term> known, long frameMs) {
+    void take(Snapshot next, @Nullable Set<Term> known, long frameMs) {
         Diagnostics now = next.diagnostics();
         if (now.equals(seen)) {
             return;
         }
         seen = now;
         Sentence newest =
-                ShortCause.of(next, (text, values) -> texts.say(text, values)).orElse(null);
+                ShortCause.of(next).orElse(null);
         if (newest == null
                 || (sentence != null && newest.seq() <= sentence.seq())
                 || !isExplained(newest.about(), known)) {

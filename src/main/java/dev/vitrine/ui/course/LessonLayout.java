@@ -1,5 +1,7 @@
 package dev.vitrine.ui.course;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
@@ -119,7 +121,7 @@ public final class LessonLayout {
         view.managedProperty().bind(view.visibleProperty());
         explore.managedProperty().bind(explore.visibleProperty());
         for (Observable each :
-                List.of(model.termsProperty(), model.turnProperty(), model.phrasesProperty())) {
+                List.of(model.termsProperty(), model.turnProperty(), model.languageProperty())) {
             each.addListener(changed -> showOptions());
         }
         showOptions();
@@ -254,7 +256,7 @@ public final class LessonLayout {
                         true,
                         known == null ? EnumSet.allOf(Term.class) : known,
                         turn == null ? List.of() : turn.due(),
-                        model.phrasesProperty().get(),
+                        
                         holds));
         stage.redraw();
     }
@@ -297,7 +299,7 @@ public final class LessonLayout {
             showHolds(next);
             stage.show(next, atMs);
             view.show(next, atMs);
-            cause.take(next, model.phrasesProperty().get(), model.termsProperty().get(), frameMs);
+            cause.take(next, model.termsProperty().get(), frameMs);
         }
     }
 
@@ -342,9 +344,9 @@ public final class LessonLayout {
         if (isShown()) {
             ShortCause.Sentence said = cause.shown(frameMs);
             // The sentence would cover the buttons.
-            view.showCause(said == null || layout.hasButtonsBelow() ? "" : said.text());
+            view.showCause(said == null || layout.hasButtonsBelow() ? "" : say(said.text()));
             if (said != null) {
-                model.causeProperty().set(said.text());
+                model.causeProperty().set(say(said.text()));
             }
             stage.frame(frameMs);
             view.frame(frameMs);

@@ -14,8 +14,6 @@ import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.AnswerSheet;
-import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -227,7 +225,7 @@ public final class LessonPlay implements Audience {
     ///
     /// @param first the first step that the student sees
     void catchUp(StepPosition first) {
-        lessonModel.enterStep(lessonModel.say(PanelText.CATCHING_UP, first.chapter()), List.of());
+        lessonModel.enterStep(say("Replaying the earlier chapters without questions. Then chapter %d begins.", first.chapter()), List.of());
         first.before(lesson).forEach(step -> introduced.addAll(step.guidance().introduces()));
         learn(introduced);
     }
@@ -252,11 +250,6 @@ public final class LessonPlay implements Audience {
     @Override
     public boolean isPerson() {
         return true;
-    }
-
-    @Override
-    public PanelTexts texts() {
-        return lessonModel.phrasesProperty().get();
     }
 
     @Override
@@ -309,7 +302,7 @@ public final class LessonPlay implements Audience {
 
     @Override
     public void onStandstill() {
-        show(() -> lessonModel.waitsForProperty().set(lessonModel.say(PanelText.TIME_TO_GO_ON)));
+        show(() -> lessonModel.waitsForProperty().set(say("you to resume time")));
     }
 
     @Override
@@ -351,7 +344,7 @@ public final class LessonPlay implements Audience {
     }
 
     private Choice broker(int id) {
-        return new Choice(lessonModel.say(PanelText.BROKER, id), id, new Subject.OfNode(id));
+        return new Choice(say("Broker %d", id), id, new Subject.OfNode(id));
     }
 
     // ---- the student's turn, on the player's thread ---------------------------------------------
@@ -434,7 +427,7 @@ public final class LessonPlay implements Audience {
             if (asked != null) {
                 String text =
                         verdict.question() instanceof Question.OfBroker
-                                ? lessonModel.say(PanelText.BROKER, verdict.right())
+                                ? say("Broker %d", verdict.right())
                                 : verdict.text();
                 lessonModel.questionProperty().set(asked.reveal(verdict.right(), text));
             }
@@ -509,7 +502,7 @@ public final class LessonPlay implements Audience {
                 lessonModel.enterStep(ending(outcome), List.of());
                 lessonModel.explanationProperty().set(allVariations());
             } else {
-                lessonModel.fail(lessonModel.say(PanelText.BROKEN_OFF, outcome.broken()));
+                lessonModel.fail(say("The lesson stopped: %s.", outcome.broken()));
             }
         });
     }
@@ -571,7 +564,7 @@ public final class LessonPlay implements Audience {
         long given = result.given().getAsLong();
         return switch (result.question()) {
             case Question.OfChoice(String _, var choices) -> choices.get((int) given).text();
-            case Question.OfBroker _ -> lessonModel.say(PanelText.BROKER, given);
+            case Question.OfBroker _ -> say("Broker %d", given);
             case Question.OfNumber _ -> Long.toString(given);
         };
     }
@@ -579,7 +572,7 @@ public final class LessonPlay implements Audience {
     /// What the student can change and try again.
     private String allVariations() {
         return variations.stream()
-                .map(text -> lessonModel.say(PanelText.TRY_THIS) + ": " + text)
+                .map(text -> say("Try this") + ": " + text)
                 .collect(Collectors.joining("\n\n"));
     }
 
@@ -587,10 +580,10 @@ public final class LessonPlay implements Audience {
         int facts = outcome.facts().size();
         int wrong = outcome.wrong().size();
         if (wrong > 0) {
-            return lessonModel.say(PanelText.SOME_FAILED, wrong, facts);
+            return say("End of the lesson. %d of %d facts did not hold.", wrong, facts);
         }
         return facts == 1
-                ? lessonModel.say(PanelText.FACT_HELD_AT_END)
-                : lessonModel.say(PanelText.ALL_HELD, facts);
+                ? say("End of the lesson. The fact held. You can keep using the cluster.")
+                : say("End of the lesson. All %d facts held. You can keep using the cluster.", facts);
     }
 }

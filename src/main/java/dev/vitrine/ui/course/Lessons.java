@@ -1,13 +1,15 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.text.Language;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.common.Commands;
@@ -60,8 +62,7 @@ public final class Lessons implements LessonPanel.Actions {
     private Runnable left = () -> {};
     private Consumer<UnaryOperator<String>> renewed = text -> {};
 
-    /// The lesson panel's texts, in the lessons' language.
-    private PanelTexts text = PanelTexts.ENGLISH;
+    
 
     /// The current lesson; null in free play.
     private @Nullable Path playing;
@@ -121,7 +122,7 @@ public final class Lessons implements LessonPanel.Actions {
     }
 
     public void begin() {
-        loadPanelTexts();
+        loadTexts();
         list();
     }
 
@@ -143,23 +144,24 @@ public final class Lessons implements LessonPanel.Actions {
     public void setLanguage(String language) {
         library = library.in(language);
         preferences.language(language);
-        loadPanelTexts();
+        loadTexts();
         list();
     }
 
-    /// Loads the panel's texts in the lessons' language. If that file is invalid, shows the error
+    /// Loads the window's texts in the lessons' language. If that file is invalid, shows the error
     /// and uses English.
-    private void loadPanelTexts() {
-        Map<String, String> sentences = Map.of();
+    private void loadTexts() {
+        Language text = Language.ENGLISH;
         try {
             text = library.phrases();
-            sentences = library.sentences();
+            
         } catch (LessonFileException e) {
-            text = PanelTexts.ENGLISH;
+            
             notifications.error(String.valueOf(e.getMessage()));
         }
-        model.phrasesProperty().set(text);
-        renewed.accept(Texts.use(library.language(), text.translations(), sentences));
+        UnaryOperator<String> change = Texts.use(text);
+model.languageProperty().set(text);
+renewed.accept(change);
         readGlossary();
     }
 
@@ -180,11 +182,11 @@ public final class Lessons implements LessonPanel.Actions {
     /// Reads the list of lessons.
     public void list() {
         LessonLibrary from = library;
-        PanelTexts texts = text;
+        
         List<Path> own = preferences.ownLessons();
         int mine = ++readings;
         commands.ask(
-                () -> read(from, texts, own),
+                () -> read(from, own),
                 found -> {
                     if (mine == readings) {
                         show(found);
@@ -211,7 +213,7 @@ public final class Lessons implements LessonPanel.Actions {
     }
 
     /// Runs in the background.
-    private Catalogue read(LessonLibrary from, PanelTexts texts, List<Path> own) {
+    private Catalogue read(LessonLibrary from, List<Path> own) {
         Glossary terms = glossary(from);
         Map<String, Entry> left = new LinkedHashMap<>();
         from.files().forEach(file -> left.put(Catalogue.idOf(file), entry(from, terms, file)));
@@ -221,11 +223,11 @@ public final class Lessons implements LessonPanel.Actions {
                     part.lessons().stream().map(left::remove).filter(Objects::nonNull).toList();
             add(parts, part.title(), part.about(), lessons);
         }
-        add(parts, texts.say(PanelText.MORE_LESSONS), "", List.copyOf(left.values()));
+        add(parts, say("More lessons"), "", List.copyOf(left.values()));
         List<Path> there = own.stream().filter(Files::isRegularFile).toList();
         add(
                 parts,
-                texts.say(PanelText.YOUR_OWN),
+                say("Your own"),
                 "",
                 there.stream().map(file -> entry(from, terms, file)).toList());
         return new Catalogue(parts);
@@ -367,7 +369,6 @@ public final class Lessons implements LessonPanel.Actions {
     }
 
     private void play(Path id, Lesson lesson, int chapter, int step) {
-        model.phrasesProperty().set(text);
         playing = id;
         answersOfRun.clear();
         // The same answer as before is a new answer, too.
@@ -422,7 +423,6 @@ public final class Lessons implements LessonPanel.Actions {
         try {
             Lesson lesson = library.read(file);
             playing = null;
-            model.phrasesProperty().set(text);
             showWelcome(true);
             sessions.playWelcome(lesson);
             return true;
@@ -479,7 +479,6 @@ public final class Lessons implements LessonPanel.Actions {
         left.run();
         playing = null;
         showWelcome(false);
-        model.phrasesProperty().set(text);
         sessions.playFreely();
     }
 }

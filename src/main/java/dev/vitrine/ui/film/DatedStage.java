@@ -1,6 +1,7 @@
 package dev.vitrine.ui.film;
 
-import static dev.vitrine.text.Texts.sentence;
+import static dev.vitrine.text.Texts.say;
+
 
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
@@ -91,7 +92,7 @@ public final class DatedStage implements DrawingSource {
             double left = right + MARGIN;
             String words =
                     drawing.fit(
-                            sentence(last.message()), box.right() - MARGIN - left, TextStyle.TITLE);
+                            say(last.message()), box.right() - MARGIN - left, TextStyle.TITLE);
             drawing.label(left, box.centreY(), words, TextStyle.TITLE, ink(last), panel);
         }
     }

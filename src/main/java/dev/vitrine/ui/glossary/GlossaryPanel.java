@@ -1,9 +1,12 @@
 package dev.vitrine.ui.glossary;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.Glossary.Mention;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.LessonModel;
@@ -101,7 +104,7 @@ public final class GlossaryPanel extends VBox {
                         catalogue,
                         model.glossaryProperty(),
                         model.termsProperty(),
-                        model.phrasesProperty())) {
+                        model.languageProperty())) {
             each.addListener(changed -> fill());
         }
     }
@@ -188,9 +191,9 @@ public final class GlossaryPanel extends VBox {
         if (!open.get()) {
             return;
         }
-        search.setPromptText(model.say(PanelText.SEARCH_WORDS));
-        search.setAccessibleText(model.say(PanelText.SEARCH_WORDS));
-        close.setAccessibleText(model.say(PanelText.CLOSE_WORDS));
+        search.setPromptText(say("Search words"));
+        search.setAccessibleText(say("Search words"));
+        close.setAccessibleText(say("Close the glossary"));
         List<Term> terms = terms();
         Term expanded =
                 chosen != null ? chosen : terms.isEmpty() || isCollapsed ? null : terms.getFirst();
@@ -199,7 +202,7 @@ public final class GlossaryPanel extends VBox {
             rows.add(term == expanded ? entry(term) : row(term, term));
         }
         if (rows.isEmpty()) {
-            rows.add(PanelParts.text(model.say(PanelText.NO_SUCH_WORD), Styles.MUTED));
+            rows.add(PanelParts.text(say("The glossary does not have this word."), Styles.MUTED));
         }
         column.getChildren().setAll(rows);
     }
@@ -231,24 +234,24 @@ public final class GlossaryPanel extends VBox {
                         new PictureView(
                                 TermPicture.of(term),
                                 stages,
-                                model.phrasesProperty().get(),
+                                
                                 theme,
                                 resolution));
         entry.setId("entry");
         entry.getStyleClass().add("v-entry");
         Catalogue all = catalogue.getValue();
         if (all != null) {
-            lessons(entry, PanelText.EXPLAINED_IN, all.introducing(term.word()));
-            lessons(entry, PanelText.USED_IN, all.using(term.word()));
+            lessons(entry, english("Explained in"), all.introducing(term.word()));
+            lessons(entry, english("Used in"), all.using(term.word()));
         }
         return entry;
     }
 
-    private void lessons(VBox entry, PanelText heading, List<Entry> lessons) {
+    private void lessons(VBox entry, String heading, List<Entry> lessons) {
         if (lessons.isEmpty()) {
             return;
         }
-        VBox links = new VBox(PanelParts.text(model.say(heading), Styles.MUTED));
+        VBox links = new VBox(PanelParts.text(say(heading), Styles.MUTED));
         for (Entry lesson : lessons) {
             Hyperlink link = new Hyperlink(lesson.title());
             link.setId("with-" + lesson.id());

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.glossary;
 
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
@@ -39,12 +38,10 @@ final class PictureView extends Region {
     /// The part of the stage that is shown; empty until the recording is read.
     private Box part = new Box(0, 0, 0, 0);
 
-    /// @param texts of the stage, in the lesson's language
     /// @param resolution window pixels per pixel of this node
     PictureView(
             TermPicture picture,
             RecordedStages stages,
-            PanelTexts texts,
             Theme theme,
             double resolution) {
         this.picture = picture;
@@ -53,7 +50,7 @@ final class PictureView extends Region {
         getStyleClass().add("v-stage");
         setMouseTransparent(true);
         layout.choose(picture.level());
-        layout.setOptions(picture.options(texts));
+        layout.setOptions(picture.options());
         stage.setFocusTraversable(false);
         stage.setTravelMs(0);
         stage.setTheme(theme);

@@ -20,7 +20,6 @@ import static dev.vitrine.lesson.Term.REBALANCE;
 import static dev.vitrine.lesson.Term.REPLICA;
 
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.stage.ZoomLevel;
 
@@ -46,10 +45,10 @@ record TermPicture(
     private static final String THIRD = "broker-3";
     private static final String FOURTH = "broker-4";
 
-    StageOptions options(PanelTexts texts) {
+    StageOptions options() {
         return labels == null
-                ? new StageOptions(false, EnumSet.allOf(Term.class), List.of(), texts)
-                : new StageOptions(true, labels, List.of(), texts);
+                ? new StageOptions(false, EnumSet.allOf(Term.class), List.of())
+                : new StageOptions(true, labels, List.of());
     }
 
     private static TermPicture of(String run, String... elements) {

@@ -1,8 +1,11 @@
 package dev.vitrine.ui.lesson;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 
@@ -32,8 +35,8 @@ final class AnswerSaving extends VBox {
         this.actions = actions;
         setMinHeight(Region.USE_PREF_SIZE);
         name.setId("student-name");
-        name.setPromptText(model.say(PanelText.YOUR_NAME));
-        name.setAccessibleText(model.say(PanelText.YOUR_NAME));
+        name.setPromptText(say("Your name"));
+        name.setAccessibleText(say("Your name"));
         name.setOnAction(event -> save());
         offerToSave();
     }
@@ -50,11 +53,11 @@ final class AnswerSaving extends VBox {
                         .filter(each -> lesson != null && each.lesson().equals(lesson.id()))
                         .toList();
         show(
-                model.say(
-                        PanelText.FIRST_ANSWERS, right(here), here.size(), right(all), all.size()),
+                say(
+                        "The file has your first answer to each question. Right in this lesson: %d of %d. In all lessons: %d of %d.", right(here), here.size(), right(all), all.size()),
                 name,
-                button("save-answers", PanelText.SAVE_ANSWERS, this::save),
-                button("other-student", PanelText.OTHER_STUDENT, this::offerToDelete));
+                button("save-answers", english("Save my answers…"), this::save),
+                button("other-student", english("Another student…"), this::offerToDelete));
     }
 
     private static long right(List<AnswerSheet.Entry> answers) {
@@ -62,11 +65,11 @@ final class AnswerSaving extends VBox {
     }
 
     private void offerToDelete() {
-        Button cancel = button("keep-answers", PanelText.DELETE_NOTHING, this::offerToSave);
+        Button cancel = button("keep-answers", english("Delete nothing"), this::offerToSave);
         show(
-                model.say(PanelText.DELETES_ANSWERS),
-                button("delete-answers", PanelText.DELETE_ALL_ANSWERS, this::startAfresh),
-                button("keep-run", PanelText.KEEP_THIS_RUN, this::keepRun),
+                say("Delete the answers that this computer has stored for all lessons? Saved files stay."),
+                button("delete-answers", english("Delete all and start again"), this::startAfresh),
+                button("keep-run", english("Keep only the answers of this run"), this::keepRun),
                 cancel);
         cancel.requestFocus();
     }
@@ -96,8 +99,8 @@ final class AnswerSaving extends VBox {
         }
     }
 
-    private Button button(String id, PanelText text, Runnable action) {
-        Button button = new Button(model.say(text));
+    private Button button(String id, String text, Runnable action) {
+        Button button = new Button(say(text));
         button.setId(id);
         button.setOnAction(event -> action.run());
         return button;

@@ -1,9 +1,10 @@
 package dev.vitrine.ui.lesson;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.model.ChallengeModel;
@@ -58,7 +59,7 @@ final class ChallengeStrip extends Strip {
         fill(scroll, buttons);
         for (Observable each :
                 List.of(
-                        model.phrasesProperty(),
+                        model.languageProperty(),
                         model.glossaryProperty(),
                         model.nextProperty(),
                         challenge.lessonProperty(),
@@ -87,7 +88,7 @@ final class ChallengeStrip extends Strip {
         challenge.results().forEach(each -> parts.add(row(each)));
         int hint = challenge.hintProperty().get();
         if (hint > 0 && state != State.PASSED) {
-            String words = say(PanelText.HINT, hint, now.hints().size()) + ": ";
+            String words = say("Hint %d of %d", hint, now.hints().size()) + ": ";
             parts.add(
                     glossary.text(
                             words + now.hints().get(hint - 1),
@@ -108,8 +109,8 @@ final class ChallengeStrip extends Strip {
         }
         return switch (state) {
             case STARTING, CHANGING, TESTING -> lesson.summary();
-            case FAILED, BROKEN -> say(PanelText.NOT_SOLVED);
-            case PASSED -> (say(PanelText.SOLVED) + " " + now.success()).strip();
+            case FAILED, BROKEN -> say("The cluster does not pass the test yet.");
+            case PASSED -> (say("The cluster passes the test.") + " " + now.success()).strip();
         };
     }
 
@@ -156,15 +157,15 @@ final class ChallengeStrip extends Strip {
         String next = model.nextProperty().get();
         main.setText(
                 switch (state) {
-                    case STARTING, CHANGING, TESTING -> say(PanelText.RUN_TEST);
-                    case FAILED, BROKEN -> say(PanelText.TRY_AGAIN);
-                    case PASSED -> say(PanelText.NEXT, next);
+                    case STARTING, CHANGING, TESTING -> say("Run the test");
+                    case FAILED, BROKEN -> say("Change something and try again");
+                    case PASSED -> say("Next: %s", next);
                 });
-        keyHint.setText(say(PanelText.SPACE));
+        keyHint.setText(say("Space"));
         main.setDisable(state == State.STARTING || state == State.TESTING);
         main.setVisible(state != State.PASSED || !next.isEmpty());
         second.setText(
-                say(state == State.PASSED ? PanelText.SAVE_RUN : PanelText.WHERE_RECORDS_WENT));
+                say(state == State.PASSED ? "Save as proof…" : "See what happened to the records"));
         second.setVisible(state == State.PASSED || state == State.FAILED);
     }
 

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.lesson;
 
-import dev.vitrine.lesson.file.PanelText;
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
 import dev.vitrine.ui.panel.PanelParts;
@@ -26,14 +27,14 @@ final class ChecksBox extends VBox {
         getStyleClass().add(Styles.BOX);
         setMaxSize(WIDTH, Region.USE_PREF_SIZE);
         for (Observable each :
-                List.of(model.checks(), model.phrasesProperty(), model.heldProperty())) {
+                List.of(model.checks(), model.languageProperty(), model.heldProperty())) {
             each.addListener(changed -> arrange());
         }
         arrange();
     }
 
     private void arrange() {
-        Label heading = new Label(model.say(PanelText.STEP_CHECKS));
+        Label heading = new Label(say("This step checks"));
         heading.getStyleClass().add(Styles.STRONG);
         getChildren().setAll(heading);
         for (Check check : model.checks()) {
@@ -50,7 +51,7 @@ final class ChecksBox extends VBox {
                 .add(
                         PanelParts.text(
                                 held == 1
-                                        ? model.say(PanelText.FACT_HELD)
-                                        : model.say(PanelText.FACTS_HELD, held)));
+                                        ? say("1 fact held so far.")
+                                        : say("%d facts held so far.", held)));
     }
 }

@@ -1,7 +1,8 @@
 package dev.vitrine.ui.lesson;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.LessonModel;
@@ -43,7 +44,7 @@ final class EndingPage extends VBox {
         getStyleClass().add(LessonStyles.STRIP);
         for (Observable each :
                 List.of(
-                        model.phrasesProperty(),
+                        model.languageProperty(),
                         model.phaseProperty(),
                         model.endingProperty(),
                         model.nextProperty(),
@@ -52,10 +53,6 @@ final class EndingPage extends VBox {
             each.addListener(changed -> arrange());
         }
         arrange();
-    }
-
-    private String say(PanelText phrase, Object... values) {
-        return model.say(phrase, values);
     }
 
     private void arrange() {
@@ -82,15 +79,15 @@ final class EndingPage extends VBox {
     }
 
     private void fill(VBox column, Ending ending) {
-        String end = say(PanelText.END_OF_LESSON, model.titleProperty().get());
+        String end = say("That was “%s”.", model.titleProperty().get());
         String predicted =
                 ending.asked() == 0
                         ? ""
-                        : " " + say(PanelText.PREDICTED, ending.right(), ending.asked());
+                        : " " + say("You predicted %d of %d.", ending.right(), ending.asked());
         setAccessibleText(end + predicted);
         column.getChildren().add(PanelParts.text(end + predicted, LessonStyles.SENTENCE));
         if (!ending.terms().isEmpty()) {
-            String words = say(PanelText.NEW_WORDS, String.join(", ", ending.terms()));
+            String words = say("New words: %s.", String.join(", ", ending.terms()));
             column.getChildren()
                     .add(
                             glossary.text(
@@ -101,7 +98,7 @@ final class EndingPage extends VBox {
         }
         if (!ending.missed().isEmpty()) {
             column.getChildren()
-                    .add(PanelParts.text(say(PanelText.ONCE_MORE), LessonStyles.QUESTION));
+                    .add(PanelParts.text(say("Once more"), LessonStyles.QUESTION));
             for (Missed missed : ending.missed()) {
                 VBox row =
                         new VBox(
@@ -114,7 +111,7 @@ final class EndingPage extends VBox {
         }
         if (!ending.variations().isEmpty()) {
             column.getChildren()
-                    .add(PanelParts.text(say(PanelText.TRY_THIS), LessonStyles.QUESTION));
+                    .add(PanelParts.text(say("Try this"), LessonStyles.QUESTION));
             for (String variation : ending.variations()) {
                 column.getChildren().add(PanelParts.text(variation, LessonStyles.HINT));
             }
@@ -122,7 +119,7 @@ final class EndingPage extends VBox {
     }
 
     private Hyperlink repeat(Entry lesson) {
-        Hyperlink link = new Hyperlink(say(PanelText.REPEAT_LESSON, lesson.title()));
+        Hyperlink link = new Hyperlink(say("Repeat “%s”", lesson.title()));
         link.getStyleClass().add(LessonStyles.HINT);
         link.setOnAction(event -> actions.start(lesson.file()));
         return link;
@@ -130,10 +127,10 @@ final class EndingPage extends VBox {
 
     /// `You said: 5. It was: 9.`
     private String answers(Missed missed) {
-        String right = sentence(say(PanelText.IT_WAS, missed.right()));
+        String right = sentence(say("It was: %s", missed.right()));
         return missed.given().isEmpty()
                 ? right
-                : sentence(say(PanelText.YOU_SAID, missed.given())) + " " + right;
+                : sentence(say("You said: %s", missed.given())) + " " + right;
     }
 
     private static String sentence(String words) {
@@ -143,7 +140,7 @@ final class EndingPage extends VBox {
     private HBox buttons() {
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
-        Button again = new Button(say(PanelText.START_AGAIN));
+        Button again = new Button(say("Start again"));
         again.setId("start-again");
         again.setOnAction(event -> {
             model.forgetVotes();
@@ -153,7 +150,7 @@ final class EndingPage extends VBox {
         row.setAlignment(Pos.CENTER_RIGHT);
         String next = model.nextProperty().get();
         if (!next.isEmpty()) {
-            Button start = PanelParts.button(say(PanelText.NEXT, next));
+            Button start = PanelParts.button(say("Next: %s", next));
             start.setId("start-next");
             start.getStyleClass().add(LessonStyles.MAIN);
             start.setOnAction(event -> actions.startNext());

@@ -1,7 +1,8 @@
 package dev.vitrine.ui.lesson;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Challenge;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Chapter;
 import dev.vitrine.ui.model.LessonModel.Phase;
@@ -81,7 +82,7 @@ final class LessonHeader extends HBox {
         }
         for (Observable each :
                 List.of(
-                        model.phrasesProperty(),
+                        model.languageProperty(),
                         model.phaseProperty(),
                         model.titleProperty(),
                         model.welcomeProperty(),
@@ -114,29 +115,29 @@ final class LessonHeader extends HBox {
         boolean runs = model.phaseProperty().get() == Phase.RUNNING && welcome == null;
         lessons.setText(
                 welcome == null
-                        ? "‹ " + model.say(PanelText.LESSONS)
-                        : model.say(PanelText.ALL_LESSONS, welcome.lessons()));
+                        ? "‹ " + say("Lessons")
+                        : say("All %d lessons", welcome.lessons()));
         // The list is read while the window opens.
         lessons.setVisible(welcome == null || welcome.lessons() > 0);
         title.setText(model.titleProperty().get());
         title.setTooltip(new Tooltip(title.getText()));
-        back.setText(model.say(PanelText.ONE_STEP_BACK));
-        halfSpeed.setText(model.say(PanelText.HALF_SPEED));
-        checks.setText(model.say(PanelText.CHECKS));
-        words.setText(model.say(PanelText.WORDS));
-        present.setText(model.say(PanelText.PRESENT));
+        back.setText(say("Back"));
+        halfSpeed.setText(say("½ speed"));
+        checks.setText(say("Checks"));
+        words.setText(say("Words"));
+        present.setText(say("Present"));
         show(present, welcome == null);
-        explore.setText(model.say(PanelText.EXPLORE));
+        explore.setText(say("Explore freely"));
         Challenge challenge = model.challenge().challenge();
         int hints = challenge == null ? 0 : challenge.hints().size();
         hint.setText(
                 hints == 0
                         ? ""
-                        : model.say(
-                                PanelText.HINT,
+                        : say(
+                                "Hint %d of %d",
                                 model.challenge().hintProperty().get() % hints + 1,
                                 hints));
-        startOver.setText(model.say(PanelText.START_OVER));
+        startOver.setText(say("Start over"));
         show(hint, hints > 0);
         show(startOver, challenge != null);
         show(back, runs && challenge == null);
@@ -184,7 +185,7 @@ final class LessonHeader extends HBox {
             }
             case TO_COME -> {}
         }
-        String where = model.say(PanelText.STEP_OF, chapter, step) + ": " + of.title();
+        String where = say("Chapter %d, step %d", chapter, step) + ": " + of.title();
         bar.setId("step-" + chapter + "-" + step);
         bar.setAccessibleText(where);
         bar.setTooltip(new Tooltip(where));

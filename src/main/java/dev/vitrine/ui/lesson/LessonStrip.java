@@ -1,7 +1,10 @@
 package dev.vitrine.ui.lesson;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.player.Turn;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
@@ -61,7 +64,7 @@ final class LessonStrip extends Strip {
         fill(text, main);
         for (Observable each :
                 List.of(
-                        model.phrasesProperty(),
+                        model.languageProperty(),
                         model.glossaryProperty(),
                         model.phaseProperty(),
                         model.narrationProperty(),
@@ -86,7 +89,7 @@ final class LessonStrip extends Strip {
         List<@Nullable Object> now =
                 new ArrayList<>(
                         List.of(
-                                model.phrasesProperty().get(),
+                                
                                 model.glossaryProperty().get(),
                                 model.phaseProperty().get(),
                                 model.narrationProperty().get(),
@@ -150,7 +153,7 @@ final class LessonStrip extends Strip {
             boolean hasVotes = asked.votes() != null && asked.votes().total() > 0;
             parts.add(hasVotes && !asked.choices().isEmpty() ? answers(asked) : verdict(asked));
         } else if (asked != null && asked.given() != null && turn != null) {
-            String said = say(PanelText.YOU_SAID, textOf(asked));
+            String said = say("You said: %s", textOf(asked));
             parts.add(line(said, LessonStyles.HINT, "you-said"));
         }
         if (!explanation.isEmpty()) {
@@ -164,12 +167,12 @@ final class LessonStrip extends Strip {
         }
         if (turn != null) {
             parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
-            parts.add(line(say(PanelText.OR_SPACE), LessonStyles.HINT, "or-space"));
+            parts.add(line(say("Or press Space, and it is done for you."), LessonStyles.HINT, "or-space"));
         } else if (asked != null && asked.waits()) {
             parts.add(glossary.text(asked.text(), LessonStyles.QUESTION, "question-text", linked));
             parts.add(answers(asked));
         } else if (!model.waitsForProperty().get().isEmpty()) {
-            String wait = say(PanelText.WAITING_FOR, model.waitsForProperty().get());
+            String wait = say("Waiting for %s …", model.waitsForProperty().get());
             parts.add(line(wait, LessonStyles.HINT, "waits-for"));
         }
         return parts;
@@ -185,15 +188,15 @@ final class LessonStrip extends Strip {
             parts.add(line(narration, LessonStyles.SENTENCE, "who-took-over"));
             parts.add(glossary.text(explanation, LessonStyles.SENTENCE, "sentence", linked));
         } else if (narration.isEmpty()) {
-            parts.add(line(say(PanelText.BROKERS_START), LessonStyles.SENTENCE, "waits-for"));
+            parts.add(line(say("The brokers are starting …"), LessonStyles.SENTENCE, "waits-for"));
         } else {
-            String first = welcome.isFirst() ? narration : say(PanelText.WELCOME_BACK);
+            String first = welcome.isFirst() ? narration : say("Welcome back.");
             parts.add(glossary.text(first, LessonStyles.SENTENCE, "sentence", linked));
             if (turn != null) {
                 parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
             }
         }
-        parts.add(line(say(PanelText.OWN_BROKERS), LessonStyles.HINT, "own-brokers"));
+        parts.add(line(say("The brokers are Vitrine's own. They speak Kafka's protocol and are compared with Apache Kafka 4.4. Vitrine is not affiliated with the Apache Software Foundation."), LessonStyles.HINT, "own-brokers"));
         return parts;
     }
 
@@ -203,16 +206,16 @@ final class LessonStrip extends Strip {
             grid.setId("answers");
             return grid;
         }
-        number.setPromptText(say(PanelText.NUMBER));
+        number.setPromptText(say("A number"));
         number.setAccessibleText(asked.text());
         return number;
     }
 
     private Label verdict(Question asked) {
-        PanelText phrase =
+        String phrase =
                 asked.given() == null
-                        ? PanelText.IT_WAS
-                        : asked.isRight() ? PanelText.RIGHT : PanelText.NOT_QUITE;
+                        ? english("It was: %s")
+                        : asked.isRight() ? english("Right: %s") : english("Not quite. It was: %s");
         boolean wrong = asked.given() != null && !asked.isRight();
         return line(
                 say(phrase, asked.because()),
@@ -242,23 +245,23 @@ final class LessonStrip extends Strip {
                 asked != null
                         && asked.waits()
                         && (model.selectedProperty().get() != null || asked.votes() != null);
-        PanelText words =
+        String words =
                 switch (prompt) {
-                    case NONE, SHOW -> PanelText.SHOW_ME;
-                    case TURN -> PanelText.DO_IT;
-                    case REPAIR -> PanelText.REPAIR;
-                    case CONTINUE -> PanelText.CONTINUE;
+                    case NONE, SHOW -> english("Show me");
+                    case TURN -> english("Do it for me");
+                    case REPAIR -> english("Do that");
+                    case CONTINUE -> english("Continue");
                 };
         Welcome welcome = model.welcomeProperty().get();
         if (welcome != null) {
-            PanelText way = welcome.isFirst() ? PanelText.START_LESSON : PanelText.GO_ON_WITH;
+            String way = welcome.isFirst() ? english("Start “%s”") : english("Go on with “%s”");
             main.setText(say(way, welcome.next()));
             keyHint.setText(
-                    welcome.minutes() == 0 ? "" : say(PanelText.MINUTES, welcome.minutes()));
+                    welcome.minutes() == 0 ? "" : say("%d minutes", welcome.minutes()));
             main.setDisable(false);
         } else {
             main.setText(say(words));
-            keyHint.setText(say(PanelText.SPACE));
+            keyHint.setText(say("Space"));
             main.setDisable(prompt == Prompt.NONE && !isAnswered);
         }
         boolean isKnown = welcome == null || !welcome.next().isEmpty();

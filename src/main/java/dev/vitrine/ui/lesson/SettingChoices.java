@@ -1,9 +1,12 @@
 package dev.vitrine.ui.lesson;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.ChangeableSetting.Owner;
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
@@ -47,7 +50,7 @@ final class SettingChoices extends VBox {
         getStyleClass().add(LessonStyles.CHOICES);
         setMinWidth(WIDTH);
         setPrefWidth(WIDTH);
-        for (Observable each : List.of(model.phrasesProperty(), challenge.lessonProperty())) {
+        for (Observable each : List.of(model.languageProperty(), challenge.lessonProperty())) {
             each.addListener(changed -> arrange());
         }
         challenge.valuesProperty().addListener(changed -> showValues());
@@ -86,21 +89,21 @@ final class SettingChoices extends VBox {
     }
 
     private VBox card(ChangeableSetting first) {
-        Label title = new Label(model.say(phrase(first.owner()), first.name()));
+        Label title = new Label(say(phrase(first.owner()), first.name()));
         title.getStyleClass().add(Styles.STRONG);
-        Label may = PanelParts.text(model.say(PanelText.YOU_MAY_CHANGE), Styles.MUTED);
+        Label may = PanelParts.text(say("You may change:"), Styles.MUTED);
         VBox card = new VBox(6, title, may);
         card.getStyleClass().add(Styles.BOX);
         return card;
     }
 
-    private static PanelText phrase(Owner owner) {
+    private static String phrase(Owner owner) {
         return switch (owner) {
-            case PRODUCER -> PanelText.PRODUCER;
-            case CONSUMER -> PanelText.CONSUMER;
-            case TOPIC -> PanelText.TOPIC;
-            case PARTITION -> PanelText.PARTITION;
-            case GROUP -> PanelText.GROUP;
+            case PRODUCER -> english("Producer %s");
+            case CONSUMER -> english("Consumer %s");
+            case TOPIC -> english("Topic %s");
+            case PARTITION -> english("Partition %s");
+            case GROUP -> english("Group %s");
         };
     }
 
@@ -137,11 +140,11 @@ final class SettingChoices extends VBox {
 
     private String name(ChangeableSetting setting) {
         return switch (setting.setting()) {
-            case ChangeableSetting.KEYS -> model.say(PanelText.KEYS);
-            case ChangeableSetting.COMMIT -> model.say(PanelText.COMMITS);
-            case ChangeableSetting.PARTITIONS -> model.say(PanelText.HOW_MANY_PARTITIONS);
-            case ChangeableSetting.CONSUMERS -> model.say(PanelText.HOW_MANY_CONSUMERS);
-            case ChangeableSetting.REPLICAS -> model.say(PanelText.BROKERS_WITH_COPY);
+            case ChangeableSetting.KEYS -> say("keys");
+            case ChangeableSetting.COMMIT -> say("commits");
+            case ChangeableSetting.PARTITIONS -> say("number of partitions");
+            case ChangeableSetting.CONSUMERS -> say("number of consumers");
+            case ChangeableSetting.REPLICAS -> say("brokers with a copy");
             default -> setting.setting();
         };
     }
@@ -149,16 +152,16 @@ final class SettingChoices extends VBox {
     /// A value as students read it: of a class only its name.
     private String text(ChangeableSetting setting, String value) {
         if (value.equals(ChangeableSetting.DEFAULT)) {
-            return model.say(
+            return say(
                     setting.setting().equals(ChangeableSetting.KEYS)
-                            ? PanelText.NO_KEYS
-                            : PanelText.DEFAULT);
+                            ? "no keys"
+                            : "default");
         }
         if (value.equals(Commit.BEFORE_PROCESSING.text())) {
-            return model.say(PanelText.BEFORE_PROCESSING);
+            return say("before processing");
         }
         if (value.equals(Commit.AFTER_PROCESSING.text())) {
-            return model.say(PanelText.AFTER_PROCESSING);
+            return say("after processing");
         }
         return value.replaceFirst("^([a-z]\\w*\\.)+(?=[A-Z])", "");
     }

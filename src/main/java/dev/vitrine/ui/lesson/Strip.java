@@ -1,6 +1,5 @@
 package dev.vitrine.ui.lesson;
 
-import dev.vitrine.lesson.file.PanelText;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 
@@ -55,10 +54,6 @@ abstract class Strip extends GridPane {
         GridPane.setValignment(buttons, VPos.BOTTOM);
         add(text, 0, 0);
         add(buttons, 1, 0);
-    }
-
-    final String say(PanelText phrase, Object... values) {
-        return model.say(phrase, values);
     }
 
     /// Does what the main button says.

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.model;
 
-import static dev.vitrine.text.Texts.sentence;
+import static dev.vitrine.text.Texts.say;
+
 
 import dev.vitrine.projection.snapshot.Dates;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -81,7 +82,7 @@ public final class ActivityLines {
         shown.setPredicate(line ->
                 (!onlyTrouble || isTrouble(line))
                         && (sought.isEmpty()
-                                || sentence(line.message())
+                                || say(line.message())
                                         .toLowerCase(Locale.ROOT)
                                         .contains(sought)));
     }

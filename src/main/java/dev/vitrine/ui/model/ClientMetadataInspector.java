@@ -1,7 +1,6 @@
 package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ClientMetadata;
@@ -79,7 +78,7 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
         long lastedMs = last.forMs(nowMs);
         return say(
                 "was outdated: %s for %s, ended %s ago",
-                sentence(last.what()),
+                say(last.what()),
                 lastedMs < SEEN_MS ? say("a moment") : NumberFormats.duration(lastedMs),
                 NumberFormats.duration(nowMs - last.untilMs()));
     }

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
@@ -60,7 +59,7 @@ record FrameInspector(Snapshot snapshot, long nowMs, List<Fault> faults) {
     private String why(Held frame) {
         Fault cause = cause(frame);
         if (cause != null) {
-            return sentence(FaultText.in(snapshot).of(cause));
+            return say(FaultText.in(snapshot).of(cause));
         }
         if (snapshot.traffic().paused() && frame.isHeld()) {
             return say("time is paused");

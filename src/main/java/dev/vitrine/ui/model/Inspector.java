@@ -1,7 +1,6 @@
 package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
@@ -210,7 +209,7 @@ record Inspector(
                     new Detail(
                             say("Disconnected"),
                             say("%s ago", NumberFormats.duration(nowMs - client.goneAtMs())),
-                            sentence(client.gone()),
+                            say(client.gone()),
                             Severity.WARNING));
         }
         addUnlessEmpty(details, say("Software"), client.software());

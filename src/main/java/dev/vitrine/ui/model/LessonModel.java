@@ -1,11 +1,11 @@
 package dev.vitrine.ui.model;
 
+import dev.vitrine.text.Language;
+
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
-import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Subject;
 
@@ -202,8 +202,8 @@ public final class LessonModel {
 
     private final ObjectProperty<Phase> phase =
             new SimpleObjectProperty<>(this, "phase", Phase.IDLE);
-    private final ObjectProperty<PanelTexts> phrases =
-            new SimpleObjectProperty<>(this, "phrases", PanelTexts.ENGLISH);
+    private final ObjectProperty<Language> language =
+            new SimpleObjectProperty<>(this, "language", Language.ENGLISH);
     private final ObjectProperty<Glossary> glossary =
             new SimpleObjectProperty<>(this, "glossary", Glossary.NONE);
     private final StringProperty title = new SimpleStringProperty(this, "title", "");
@@ -440,18 +440,13 @@ public final class LessonModel {
         return challenge;
     }
 
-    /// The panel's texts in the lesson's language.
-    public ObjectProperty<PanelTexts> phrasesProperty() {
-        return phrases;
+    /// Changes when the texts are to be shown in another language.
+public ObjectProperty<Language> languageProperty() { return language;
     }
 
     /// The terms in the lesson's language.
     public ObjectProperty<Glossary> glossaryProperty() {
         return glossary;
-    }
-
-    public String say(PanelText phrase, Object... values) {
-        return phrases.get().say(phrase, values);
     }
 
     public ObjectProperty<Phase> phaseProperty() {

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.text.Message;
 import dev.vitrine.ui.draw.NumberFormats;
@@ -88,9 +87,9 @@ public final class AboutSheet extends Sheet {
                     PanelParts.live(
                             new Label(),
                             () ->
-                                    sentence(Message.of(limit.of()))
+                                    say(Message.of(limit.of()))
                                             + "; "
-                                            + sentence(Message.of(limit.beyond())));
+                                            + say(Message.of(limit.beyond())));
             of.setWrapText(true);
             grid.addRow(row++, amount, of);
         }

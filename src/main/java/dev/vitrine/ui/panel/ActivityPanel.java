@@ -1,7 +1,6 @@
 package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
@@ -154,7 +153,7 @@ public final class ActivityPanel extends BorderPane {
             time.setText(story.time(line));
             date.setText(story.date(line));
             mark.setText(mark(line.severity()));
-            text.setText(sentence(line.message()));
+            text.setText(say(line.message()));
             why.setText(say("Why?"));
             moment.setText(say("Go there"));
             moment.getTooltip().setText(say("Show this moment of the run (Shift Enter)"));
@@ -166,7 +165,7 @@ public final class ActivityPanel extends BorderPane {
             setAccessibleText(
                     say(
                             "%s %s, at %s",
-                            story.time(line), sentence(line.message()), story.date(line)));
+                            story.time(line), say(line.message()), story.date(line)));
         }
 
         /// Colour alone must not carry meaning, so each severity has a sign.

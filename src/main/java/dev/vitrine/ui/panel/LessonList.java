@@ -1,8 +1,10 @@
 package dev.vitrine.ui.panel;
 
+import dev.vitrine.text.Language;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelText;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.Catalogue.Part;
@@ -69,7 +71,7 @@ public final class LessonList extends VBox {
     /// More terms are not listed.
     private static final int WORDS_MAX = 3;
 
-    private final ObservableValue<PanelTexts> phrases;
+    private final ObservableValue<Language> language;
     private final ObservableValue<@Nullable Catalogue> catalogue;
     private final ObjectProperty<@Nullable Path> chosen;
     private final BiConsumer<Path, Integer> start;
@@ -82,18 +84,18 @@ public final class LessonList extends VBox {
     /// The row of the expanded lesson.
     private @Nullable Region open;
 
-    /// @param phrases in the lessons' language
+    /// @param language in the lessons' language
     /// @param catalogue null while it is being read
     /// @param chosen the expanded lesson; null for the next one to do
     /// @param start plays a lesson from a chapter on
     public LessonList(
-            ObservableValue<PanelTexts> phrases,
+            ObservableValue<Language> language,
             ObservableValue<@Nullable Catalogue> catalogue,
             ObjectProperty<@Nullable Path> chosen,
             BiConsumer<Path, Integer> start,
             Files files,
             Words words) {
-        this.phrases = phrases;
+        this.language = language;
         this.catalogue = catalogue;
         this.chosen = chosen;
         this.start = start;
@@ -110,9 +112,9 @@ public final class LessonList extends VBox {
         HBox head = new HBox(8);
         head.setAlignment(Pos.CENTER_LEFT);
         getChildren().setAll(head, scroll);
-        phrases.subscribe(now -> {
-            search.setPromptText(say(PanelText.SEARCH));
-            search.setAccessibleText(say(PanelText.SEARCH));
+        language.subscribe(now -> {
+            search.setPromptText(say("Search titles, tags"));
+            search.setAccessibleText(say("Search titles, tags"));
             head.getChildren().setAll(search, more());
             fill();
         });
@@ -123,27 +125,23 @@ public final class LessonList extends VBox {
         column.heightProperty().addListener((of, before, now) -> reveal());
     }
 
-    private String say(PanelText phrase, Object... values) {
-        return phrases.getValue().say(phrase, values);
-    }
-
     private MenuButton more() {
-        MenuItem own = item("open-lesson", say(PanelText.OPEN_ONE), files::open);
+        MenuItem own = item("open-lesson", say("Open a lesson…"), files::open);
         MenuItem copy =
                 item(
                         "copy-lesson",
-                        say(PanelText.COPY_ONE),
+                        say("Copy this lesson…"),
                         () -> {
                             Entry entry = expanded();
                             if (entry != null) {
                                 files.copy(entry.file());
                             }
                         });
-        MenuItem create = item("new-lesson", say(PanelText.NEW_ONE), files::create);
-        MenuItem glossary = item("open-words", say(PanelText.WORDS), words::toggle);
-        MenuButton more = new MenuButton(say(PanelText.MORE), null, glossary, own, copy, create);
+        MenuItem create = item("new-lesson", say("New lesson…"), files::create);
+        MenuItem glossary = item("open-words", say("Words"), words::toggle);
+        MenuButton more = new MenuButton(say("More"), null, glossary, own, copy, create);
         more.setId("more-lessons");
-        more.setTooltip(new Tooltip(say(PanelText.OWN_FILES)));
+        more.setTooltip(new Tooltip(say("Your own lesson files")));
         more.setMinWidth(USE_PREF_SIZE);
         more.setOnShowing(event -> {
             Entry entry = expanded();
@@ -210,8 +208,8 @@ public final class LessonList extends VBox {
             rows.add(
                     PanelParts.text(
                             all.parts().isEmpty()
-                                    ? say(PanelText.NO_LESSONS)
-                                    : say(PanelText.NONE_FOUND),
+                                    ? say("There are no lessons in this installation.")
+                                    : say("No lesson has this title or tag."),
                             Styles.MUTED));
         }
         column.getChildren().setAll(rows);
@@ -226,7 +224,7 @@ public final class LessonList extends VBox {
         return words.find(search.getText()).stream()
                 .limit(WORDS_MAX)
                 .map(term -> {
-                    Hyperlink link = new Hyperlink(say(PanelText.IN_GLOSSARY, words.name(term)));
+                    Hyperlink link = new Hyperlink(say("What is “%s”?", words.name(term)));
                     link.setId("look-up-" + term.name());
                     link.setOnAction(event -> words.show(term));
                     return (Node) link;
@@ -260,18 +258,18 @@ public final class LessonList extends VBox {
         line.setAlignment(Pos.CENTER_LEFT);
         line.getStyleClass().add(PanelStyles.LESSON_LINE);
         line.setOnMouseClicked(event -> chosen.set(entry.file()));
-        String state = say(isWrong ? PanelText.CANNOT_BE_READ : PanelText.NOT_BEGUN);
+        String state = say(isWrong ? "cannot be read" : "not started");
         if (progress.done()) {
             mark.setText("");
             mark.setGraphic(PanelIcon.TICK.node());
             line.getStyleClass().add(PanelStyles.STEP_DONE);
-            state = say(PanelText.DONE);
+            state = say("done");
         } else if (progress.isUnderWay()) {
-            state = say(PanelText.CHAPTERS_ALOUD, progress.chapter(), progress.chapters());
+            state = say("chapter %d of %d", progress.chapter(), progress.chapters());
             line.getChildren()
-                    .add(small(say(PanelText.CHAPTERS, progress.chapter(), progress.chapters())));
+                    .add(small(say("%d of %d", progress.chapter(), progress.chapters())));
         } else if (isNext) {
-            line.getChildren().add(small(say(PanelText.NEXT_ONE)));
+            line.getChildren().add(small(say("next")));
         }
         if (isNext) {
             line.getStyleClass().add(PanelStyles.STEP_NOW);
@@ -318,9 +316,9 @@ public final class LessonList extends VBox {
 
     private String levelOf(Entry entry) {
         return switch (LEVELS.indexOf(entry.level())) {
-            case 0 -> say(PanelText.FIRST_STEPS);
-            case 1 -> say(PanelText.BASICS);
-            case 2 -> say(PanelText.ADVANCED);
+            case 0 -> say("First steps");
+            case 1 -> say("Basics");
+            case 2 -> say("Advanced");
             default -> entry.level();
         };
     }
@@ -330,7 +328,7 @@ public final class LessonList extends VBox {
         if (!entry.trouble().isEmpty()) {
             Label trouble = PanelParts.text(entry.trouble(), PanelStyles.REJECTION);
             trouble.setId("lesson-trouble");
-            Button again = new Button(say(PanelText.READ_AGAIN));
+            Button again = new Button(say("Read it again"));
             again.setId("start-" + entry.id());
             again.setOnAction(event -> start.accept(entry.file(), 1));
             details.getChildren().addAll(trouble, again);
@@ -346,18 +344,18 @@ public final class LessonList extends VBox {
                                         .filter(each -> !each.isEmpty())
                                         .collect(Collectors.joining(" · ")),
                                 Styles.MUTED));
-        Button begin = new Button(say(PanelText.START));
+        Button begin = new Button(say("Start the lesson"));
         begin.setId("start-" + entry.id());
         begin.setOnAction(event -> start.accept(entry.file(), 1));
         HBox buttons = new HBox(8);
         Progress progress = entry.progress();
         if (progress.isUnderWay() && progress.chapter() > 1) {
-            Button resume = new Button(say(PanelText.GO_ON));
-            resume.setTooltip(new Tooltip(say(PanelText.WITH_CHAPTER, progress.chapter())));
+            Button resume = new Button(say("Go on"));
+            resume.setTooltip(new Tooltip(say("Continue with chapter %d", progress.chapter())));
             resume.setId("resume-" + entry.id());
             resume.getStyleClass().add(Styles.PRIMARY);
             resume.setOnAction(event -> start.accept(entry.file(), progress.chapter()));
-            begin.setText(say(PanelText.START_AGAIN));
+            begin.setText(say("Start again"));
             buttons.getChildren().add(resume);
         } else {
             begin.getStyleClass().add(Styles.PRIMARY);
@@ -368,7 +366,7 @@ public final class LessonList extends VBox {
     }
 
     private String minutes(Entry entry) {
-        return entry.minutes() == 0 ? "" : say(PanelText.MINUTES, entry.minutes());
+        return entry.minutes() == 0 ? "" : say("%d minutes", entry.minutes());
     }
 
     /// Scrolls to the expanded lesson.

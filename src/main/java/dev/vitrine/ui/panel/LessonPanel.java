@@ -1,6 +1,7 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.lesson.file.PanelText;
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.player.Turn;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Chapter;
@@ -109,7 +110,7 @@ public final class LessonPanel extends VBox {
         for (Observable each :
                 List.of(
                         isShown,
-                        model.phrasesProperty(),
+                        model.languageProperty(),
                         model.phaseProperty(),
                         model.titleProperty(),
                         model.watchForProperty(),
@@ -138,7 +139,7 @@ public final class LessonPanel extends VBox {
             return;
         }
         if (model.phaseProperty().get() == Phase.IDLE) {
-            heading.setAccessibleText(model.say(PanelText.LESSONS));
+            heading.setAccessibleText(say("Lessons"));
             getChildren().setAll(heading, lessons);
         } else {
             column.getChildren().clear();
@@ -174,7 +175,7 @@ public final class LessonPanel extends VBox {
     }
 
     private void arrangeLesson() {
-        heading.setAccessibleText(model.say(PanelText.LESSON));
+        heading.setAccessibleText(say("Lesson"));
         Label title = new Label(model.titleProperty().get());
         title.getStyleClass().add(Styles.TITLE);
         title.setWrapText(true);
@@ -209,19 +210,19 @@ public final class LessonPanel extends VBox {
             column.getChildren().add(explanation);
         }
         if (!model.waitsForProperty().get().isEmpty()) {
-            waitsFor.setText(model.say(PanelText.WAITING_FOR, model.waitsForProperty().get()));
+            waitsFor.setText(say("Waiting for %s …", model.waitsForProperty().get()));
             column.getChildren().add(waitsFor);
         }
         if (!model.checks().isEmpty()) {
             checks.getChildren().setAll(model.checks().stream().map(this::check).toList());
             column.getChildren()
-                    .addAll(PanelParts.heading(model.say(PanelText.STEP_CHECKS)), checks);
+                    .addAll(PanelParts.heading(say("This step checks")), checks);
         }
         String variation = model.variationProperty().get();
         if (!variation.isEmpty()) {
             VBox tryThis =
                     new VBox(
-                            PanelParts.heading(model.say(PanelText.TRY_THIS)),
+                            PanelParts.heading(say("Try this")),
                             PanelParts.text(variation, PanelStyles.DETAIL_NAME));
             tryThis.setId("try-this");
             tryThis.getStyleClass().add(Styles.BOX);
@@ -233,32 +234,32 @@ public final class LessonPanel extends VBox {
                     .add(
                             PanelParts.text(
                                     held == 1
-                                            ? model.say(PanelText.FACT_HELD)
-                                            : model.say(PanelText.FACTS_HELD, held),
+                                            ? say("1 fact held so far.")
+                                            : say("%d facts held so far.", held),
                                     Styles.MUTED));
         }
-        Button leave = new Button(model.say(runs ? PanelText.LEAVE : PanelText.FREE_PLAY));
+        Button leave = new Button(say(runs ? "Leave" : "Return to free play"));
         leave.setId("leave-lesson");
         leave.setOnAction(event -> actions.leave());
         Prompt prompt = model.promptProperty().get();
         goOn.setText(
-                model.say(
+                say(
                         switch (prompt) {
-                            case SHOW -> PanelText.SHOW_ME;
-                            case TURN -> PanelText.DO_IT;
-                            case REPAIR -> PanelText.REPAIR;
-                            case NONE, CONTINUE -> PanelText.CONTINUE;
+                            case SHOW -> "Show me";
+                            case TURN -> "Do it for me";
+                            case REPAIR -> "Do that";
+                            case NONE, CONTINUE -> "Continue";
                         }));
         goOn.setDisable(prompt == Prompt.NONE);
         Button again =
                 PanelParts.iconButton(
-                        PanelIcon.REFRESH, model.say(PanelText.RESTART), () -> actions.goTo(1));
+                        PanelIcon.REFRESH, say("Restart the lesson"), () -> actions.goTo(1));
         again.setId("restart-lesson");
         foot.getChildren().setAll(runs ? List.of(goOn, again, leave) : List.of(again, leave));
     }
 
     private Button next() {
-        Button next = PanelParts.button(model.say(PanelText.NEXT, model.nextProperty().get()));
+        Button next = PanelParts.button(say("Next: %s", model.nextProperty().get()));
         next.setId("next-lesson");
         next.getStyleClass().add(Styles.PRIMARY);
         next.setMaxWidth(Double.MAX_VALUE);
@@ -278,8 +279,8 @@ public final class LessonPanel extends VBox {
         Button row = PanelParts.row(mark, chapter.title(), () -> actions.goTo(number));
         row.setId("chapter-" + number);
         row.setWrapText(true);
-        row.setAccessibleText(model.say(PanelText.CHAPTER, number, chapter.title()));
-        row.setTooltip(new Tooltip(model.say(PanelText.UP_TO_CHAPTER)));
+        row.setAccessibleText(say("Chapter %d: %s", number, chapter.title()));
+        row.setTooltip(new Tooltip(say("Replay the lesson up to this chapter")));
         switch (chapter.progress()) {
             case DONE -> {
                 mark.setGraphic(PanelIcon.TICK.node());
@@ -316,10 +317,10 @@ public final class LessonPanel extends VBox {
         row.setAlignment(Pos.TOP_LEFT);
         String state =
                 switch (check.verdict()) {
-                    case OPEN -> model.say(PanelText.NOT_YET);
-                    case SO_FAR -> model.say(PanelText.SO_FAR);
-                    case HOLDS -> model.say(PanelText.HOLDS);
-                    case FAILS -> model.say(PanelText.DOES_NOT_HOLD);
+                    case OPEN -> say("not true yet");
+                    case SO_FAR -> say("true for now; the end of the step decides");
+                    case HOLDS -> say("holds");
+                    case FAILS -> say("does not hold");
                 };
         row.setAccessibleText(check.text() + " " + state);
         Tooltip.install(row, new Tooltip(check.found().isEmpty() ? state : check.found()));

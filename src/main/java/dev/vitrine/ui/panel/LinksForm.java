@@ -1,7 +1,6 @@
 package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
@@ -188,7 +187,7 @@ final class LinksForm extends VBox {
     }
 
     private Node line(int index, Fault fault) {
-        String effect = sentence(FaultText.in(model.snapshot()).of(fault));
+        String effect = say(FaultText.in(model.snapshot()).of(fault));
         Label text = new Label(effect);
         text.setWrapText(true);
         text.setMinHeight(Region.USE_PREF_SIZE);

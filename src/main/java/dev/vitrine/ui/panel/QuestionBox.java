@@ -1,6 +1,9 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.lesson.file.PanelText;
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Question;
@@ -44,28 +47,28 @@ final class QuestionBox extends VBox {
             }
         }
         if (asked.waits() && asked.choices().stream().anyMatch(each -> each.thing() != null)) {
-            getChildren().add(PanelParts.text(model.say(PanelText.ON_THE_STAGE), Styles.MUTED));
+            getChildren().add(PanelParts.text(say("Or click the broker in the picture."), Styles.MUTED));
         }
         if (asked.right() != null) {
-            PanelText verdict =
+            String verdict =
                     asked.given() == null
-                            ? PanelText.IT_WAS
-                            : asked.isRight() ? PanelText.RIGHT : PanelText.NOT_QUITE;
-            getChildren().add(PanelParts.text(model.say(verdict, asked.because()), Styles.MUTED));
+                            ? english("It was: %s")
+                            : asked.isRight() ? english("Right: %s") : english("Not quite. It was: %s");
+            getChildren().add(PanelParts.text(say(verdict, asked.because()), Styles.MUTED));
         }
     }
 
     private VBox numberRow(Question asked) {
         TextField number = new TextField(asked.given() == null ? "" : asked.given().toString());
         number.setId("answer");
-        number.setPromptText(model.say(PanelText.NUMBER));
+        number.setPromptText(say("A number"));
         number.setDisable(!asked.waits());
         number.setPrefColumnCount(8);
-        Button answer = new Button(model.say(PanelText.ANSWER));
+        Button answer = new Button(say("Answer"));
         answer.setId("give-answer");
         answer.setDisable(!asked.waits());
         VBox rows = new VBox(6, new HBox(8, number, answer));
-        Label rejection = PanelParts.text(model.say(PanelText.IN_DIGITS), PanelStyles.REJECTION);
+        Label rejection = PanelParts.text(say("Use digits: 5, not five."), PanelStyles.REJECTION);
         Runnable give =
                 () -> {
                     String entered = number.getText().strip();

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.run;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.live.RequestResponse;

@@ -5,7 +5,6 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -177,8 +176,8 @@ final class CardHeader {
         if (!node.isAdvertised() && options().explains(Term.ADVERTISED_ADDRESS)) {
             String text =
                     options().explains(Term.PORT)
-                            ? options().texts().say(StageText.ADVERTISES, node.advertisedPort())
-                            : options().texts().say(StageText.ADVERTISES_OTHER_PORT);
+                            ? say("advertises :%s", node.advertisedPort())
+                            : say("advertises another port");
             if (hasRoom(width(text))) {
                 Tint edge = Tint.of(Ink.WARNING);
                 badge("advertised-", text, text, Ink.WARNING_TEXT, on, edge);
@@ -272,24 +271,24 @@ final class CardHeader {
     }
 
     /// The state in a lesson; null while the node runs.
-    private static @Nullable StageText word(NodeState state) {
+    private static @Nullable String word(NodeState state) {
         return switch (state) {
             case RUNNING -> null;
-            case PAUSED -> StageText.PAUSED;
-            case STOPPING -> StageText.STOPPING;
-            case STOPPED -> StageText.STOPPED;
-            case KILLED -> StageText.KILLED;
-            case POWER_LOST -> StageText.POWER_LOST;
-            case DISK_FAILED -> StageText.DISK_FAILED;
-            case FAILED -> StageText.BROKER_FAILED;
+            case PAUSED -> english("paused");
+            case STOPPING -> english("stopping");
+            case STOPPED -> english("stopped");
+            case KILLED -> english("killed");
+            case POWER_LOST -> english("power lost");
+            case DISK_FAILED -> english("disk failed");
+            case FAILED -> english("failed");
         };
     }
 
     /// The state of the node and its age; null while it runs.
     private @Nullable String text() {
         if (options().isLesson()) {
-            StageText state = word(node.state());
-            return state == null ? null : options().texts().say(state);
+            String state = word(node.state());
+            return state == null ? null : say(state);
         }
         String age = say(" %s ago", NumberFormats.duration(content.nowMs() - node.sinceMs()));
         String state = NodeStateText.capitals(node.state());

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -171,7 +170,7 @@ sealed interface CardPart {
     }
 
     /// A control of the student's turn.
-    record Button(TurnControl control, PanelTexts texts) implements CardPart {
+    record Button(TurnControl control) implements CardPart {
         /// Large enough for a finger.
         static final double BUTTON = 30;
 
@@ -208,7 +207,7 @@ sealed interface CardPart {
                     style,
                     ink,
                     fill);
-            control.place(drawing, box, texts);
+            control.place(drawing, box);
         }
     }
 }

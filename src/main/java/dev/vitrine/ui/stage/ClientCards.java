@@ -1,7 +1,6 @@
 package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Link;
@@ -232,7 +231,7 @@ final class ClientCards {
     private static List<String> second(ClientView client, boolean saysExternal) {
         List<String> words = new ArrayList<>();
         if (!client.isHere()) {
-            words.add(client.gone().isEmpty() ? say("disconnected") : sentence(client.gone()));
+            words.add(client.gone().isEmpty() ? say("disconnected") : say(client.gone()));
             return words;
         }
         if (client.inApp()) {

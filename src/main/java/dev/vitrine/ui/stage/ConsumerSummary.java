@@ -1,8 +1,8 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -37,14 +37,13 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
     /// Its partitions, or why it has none.
     List<CardPart> share(DrawingBuilder drawing, double width) {
         StageOptions options = content.options();
-        PanelTexts texts = options.texts();
         MemberView member = member();
         if (!consumer.isHere() || group == null || member == null) {
             return List.of();
         }
         if (member.assignment().isEmpty()) {
             boolean isWaiting = group.state().isRebalancing();
-            String words = texts.say(isWaiting ? StageText.WAITS : StageText.HAS_NOTHING);
+            String words = say(isWaiting ? "waits for work" : "has nothing to do");
             Ink ink = isWaiting ? Ink.MUTED : Ink.WARNING_TEXT;
             return CardPart.Line.wrapped(drawing, words, TextStyle.STRONG, ink, width);
         }
@@ -56,7 +55,6 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
 
     /// The newest records that it received, as lines.
     List<CardPart> received(List<ReceivedRecord> records) {
-        PanelTexts texts = content.options().texts();
         Ink ink = consumer.isHere() ? Ink.TEXT : Ink.MUTED;
         List<CardPart> lines = new ArrayList<>();
         if (!records.isEmpty()) {
@@ -68,19 +66,19 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
                 spans.add(new CardPart.Span(record.key(), TextStyle.STRONG, ink));
             }
             String content =
-                    record.content() == null ? texts.say(StageText.DELETED) : record.content();
+                    record.content() == null ? say("deleted") : record.content();
             if (!content.isEmpty()) {
                 spans.add(new CardPart.Span(content, TextStyle.BODY, ink));
             }
             if (spans.isEmpty()) {
                 String offset = NumberFormats.grouped(record.offset());
-                String words = texts.say(StageText.OFFSET, offset);
+                String words = say("offset %s", offset);
                 spans.add(new CardPart.Span(words, TextStyle.BODY, ink));
             }
             if (record.again()) {
                 spans.add(
                         new CardPart.Span(
-                                texts.say(StageText.READ_TWICE),
+                                say("read twice"),
                                 TextStyle.SMALL_STRONG,
                                 Ink.WARNING_TEXT));
             }
@@ -101,7 +99,6 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
     /// How many records it has read, as a sentence and as numbers only. A consumer that reads alone
     /// also says of how many.
     List<String> hasRead() {
-        PanelTexts texts = content.options().texts();
         Consumed consumed = consumer.consumed();
         long read = consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
         boolean isAlone = group == null || group.members().size() <= 1;
@@ -110,10 +107,10 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
         if (isAlone && stored >= read) {
             String all = NumberFormats.grouped(stored);
             return List.of(
-                    texts.say(StageText.HAS_READ_OF, number, all),
-                    texts.say(StageText.PART_OF, number, all));
+                    say("has read %s of %s", number, all),
+                    say("%s of %s", number, all));
         }
-        return List.of(texts.say(StageText.HAS_READ, number), number);
+        return List.of(say("has read %s", number), number);
     }
 
     /// The records that its topics' leaders have stored so far.

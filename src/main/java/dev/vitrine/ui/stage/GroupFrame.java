@@ -1,8 +1,8 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -37,11 +37,10 @@ record GroupFrame(String name, @Nullable GroupView group, StageOptions options) 
     }
 
     void draw(DrawingBuilder drawing, Box box, boolean selected) {
-        PanelTexts texts = options.texts();
         Tint ground = Tint.of(Ink.STAGE);
         Tint edge = selected ? Tint.of(Ink.ACCENT) : Tint.mix(Ink.FAINT, 0.6, Ink.STAGE);
         drawing.add(new Shape.Plate(box, RADIUS, null, edge, selected ? 2 : 1, Shape.Dash.SOLID));
-        String title = texts.say(StageText.GROUP, name);
+        String title = say("group %s", name);
         String second = second();
         boolean isRebalancing =
                 options.explains(Term.REBALANCE) && group != null && group.state().isRebalancing();
@@ -50,7 +49,7 @@ record GroupFrame(String name, @Nullable GroupView group, StageOptions options) 
         double y = box.y() + NAME / 2 + 1;
         double right = box.right() - PADDING;
         if (isRebalancing) {
-            String word = texts.say(StageText.REBALANCING);
+            String word = say("REBALANCING");
             double width = drawing.badgeWidth(word, TextStyle.SMALL_STRONG);
             right -= width + 6;
             drawing.badge(
@@ -88,10 +87,10 @@ record GroupFrame(String name, @Nullable GroupView group, StageOptions options) 
         List<String> words = new ArrayList<>();
         if (group != null && options.explains(Term.GENERATION)) {
             String generation = NumberFormats.grouped(group.generation());
-            words.add(options.texts().say(StageText.GENERATION, generation));
+            words.add(say("generation %s", generation));
         }
         if (group != null && options.explains(Term.LAG) && group.isLagKnown()) {
-            words.add(options.texts().say(StageText.LAG, LagText.total(group.lags())));
+            words.add(say("lag %s", LagText.total(group.lags())));
         }
         return String.join(" · ", words);
     }

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.lesson.file.StageText;
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -105,7 +106,7 @@ record LessonCard(
     /// All that the card says, and the client id, which the card shows with a capital.
     private String tip(StageOptions options) {
         List<String> lines = new ArrayList<>();
-        lines.add(options.texts().say(StageText.CLIENT_ID, client));
+        lines.add(say("client id %s", client));
         asides.stream().findFirst().ifPresent(lines::add);
         all().forEach(part -> lines.add(part.text()));
         lines.removeIf(String::isEmpty);

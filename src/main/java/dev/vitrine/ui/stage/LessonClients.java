@@ -1,7 +1,10 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -160,9 +163,9 @@ final class LessonClients {
 
     /// The word for a client that has ended; none while it runs.
     private List<String> closed(ClientView client) {
-        StageText word =
-                client.exception().isEmpty() ? StageText.CLOSED : StageText.STOPPED_BY_ERROR;
-        return client.isHere() ? List.of() : List.of(options.texts().say(word));
+        String word =
+                client.exception().isEmpty() ? english("closed") : english("error");
+        return client.isHere() ? List.of() : List.of(say(word));
     }
 
     private List<Unit> toStart(boolean produces) {
@@ -180,7 +183,7 @@ final class LessonClients {
         List<CardPart> buttons = new ArrayList<>();
         for (TurnControl control : controls) {
             if (control.client().equals(client)) {
-                buttons.add(new CardPart.Button(control, options.texts()));
+                buttons.add(new CardPart.Button(control));
             }
         }
         return buttons;
@@ -296,7 +299,7 @@ final class LessonClients {
                     drawing.label(
                             column.x(),
                             column.bottom() + 8,
-                            "+ " + options.texts().say(StageText.MORE_CLIENTS, more),
+                            "+ " + say("%s more", more),
                             TextStyle.SMALL,
                             Ink.MUTED,
                             Tint.of(Ink.STAGE)));
@@ -412,6 +415,6 @@ final class LessonClients {
                 TextStyle.NAME,
                 Tint.of(Ink.TEXT),
                 ground);
-        control.place(drawing, box, options.texts());
+        control.place(drawing, box);
     }
 }

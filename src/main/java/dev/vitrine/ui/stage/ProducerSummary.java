@@ -1,8 +1,10 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -26,7 +28,6 @@ final class ProducerSummary {
             StageOptions options,
             double width,
             boolean isShort) {
-        PanelTexts texts = options.texts();
         List<CardPart> parts = new ArrayList<>();
         if (producer.isHere() && !isShort) {
             String does = does(producer, options);
@@ -37,56 +38,55 @@ final class ProducerSummary {
             return parts;
         }
         parts.add(new CardPart.Space(AIR));
-        String sent = texts.say(StageText.SENT, NumberFormats.grouped(results.sent()));
+        String sent = say("%s sent", NumberFormats.grouped(results.sent()));
         // With acks=0 no broker says what it stored.
         String known =
                 producer.asksForNoAnswer()
                         ? sent
-                        : sent + ", " + count(texts, StageText.STORED, results.acknowledged());
+                        : sent + ", " + count(english("%s stored"), results.acknowledged());
         Ink ink = producer.isHere() ? Ink.TEXT : Ink.MUTED;
         parts.addAll(CardPart.Line.wrapped(drawing, known, TextStyle.BODY, ink, width));
         if (results.pending() > 0) {
-            String pending = count(texts, StageText.UNANSWERED, results.pending());
+            String pending = count(english("%s waiting for an answer"), results.pending());
             parts.addAll(
                     CardPart.Line.wrapped(
                             drawing, pending, TextStyle.STRONG, Ink.WARNING_TEXT, width));
         }
         if (results.failed() > 0) {
-            String failed = count(texts, StageText.FAILED, results.failed());
+            String failed = count(english("%s failed"), results.failed());
             parts.addAll(
                     CardPart.Line.wrapped(
                             drawing, failed, TextStyle.STRONG, Ink.DANGER_TEXT, width));
         }
         if (results.lost() > 0) {
-            String lost = count(texts, StageText.LOST_UNNOTICED, results.lost());
+            String lost = count(english("%s lost without an error"), results.lost());
             parts.addAll(
                     CardPart.Line.wrapped(drawing, lost, TextStyle.STRONG, Ink.DANGER_TEXT, width));
         }
         return parts;
     }
 
-    private static String count(PanelTexts texts, StageText text, long count) {
-        return texts.say(text, NumberFormats.grouped(count));
+    private static String count(String text, long count) {
+        return say(text, NumberFormats.grouped(count));
     }
 
     /// Which answers it waits for once that is explained, otherwise how much it sends.
     private static String does(ClientView producer, StageOptions options) {
-        PanelTexts texts = options.texts();
         String acks = producer.settings().getOrDefault("acks", "");
         if (options.explains(Term.ACKS) && !acks.isEmpty()) {
-            return texts.say(
+            return say(
                     switch (acks) {
-                        case "0" -> StageText.WAITS_FOR_NONE;
-                        case "1" -> StageText.WAITS_FOR_LEADER;
-                        default -> StageText.WAITS_FOR_ALL;
+                        case "0" -> "waits for no answer (acks=0)";
+                        case "1" -> "waits for the leader only (acks=1)";
+                        default -> "waits for every copy (acks=all)";
                     });
         }
         String rate = producer.settings().getOrDefault("rate", "");
         if (rate.isEmpty()) {
-            return texts.say(StageText.SENDS, texts.records(producer.topic(), 2));
+            return say("sends %s", RecordNoun.of(producer.topic(), 2));
         }
         String number = rate.substring(0, rate.indexOf(' '));
         long count = number.equals("1") ? 1 : 2;
-        return texts.say(StageText.RATE, number, texts.records(producer.topic(), count));
+        return say("%s %s a second", number, RecordNoun.of(producer.topic(), count));
     }
 }

@@ -1,9 +1,9 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
@@ -233,9 +233,7 @@ final class ReaderMarks {
         TopicPartition id = lane.partition().id();
         long stable = lane.log().lastStableOffset();
         String text =
-                content.options()
-                        .texts()
-                        .say(StageText.LAST_STABLE_OFFSET, NumberFormats.grouped(stable));
+                say("last stable offset: %s", NumberFormats.grouped(stable));
         return new Mark(
                 "last-stable-offset-" + id,
                 stable,
@@ -249,15 +247,14 @@ final class ReaderMarks {
     /// Where a group reads next, and what it has committed if that differs.
     private void add(Reader reader, TopicPartition id, List<Mark> marks) {
         String group = reader.group.name();
-        PanelTexts texts = content.options().texts();
         boolean differs = reader.committed >= 0 && reader.committed != reader.next;
         String committed =
                 differs && content.options().explains(Term.COMMITTED_OFFSET)
-                        ? texts.say(StageText.COMMITTED, NumberFormats.grouped(reader.committed))
+                        ? say("committed %s", NumberFormats.grouped(reader.committed))
                         : "";
         if (reader.next >= 0) {
             String next =
-                    texts.say(StageText.READS_NEXT, group, NumberFormats.grouped(reader.next));
+                    say("%s reads next: %s", group, NumberFormats.grouped(reader.next));
             String text = committed.isEmpty() ? next : next + " · " + committed;
             marks.add(
                     new Mark(

@@ -4,8 +4,6 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -343,12 +341,11 @@ final class RecordCells {
     }
 
     private void countTruncated(RecordLane lane, DeletedRecords deleted, double x) {
-        PanelTexts texts = content.options().texts();
         long lost = deleted.lostCount();
         String text =
                 lost > 0
-                        ? texts.say(StageText.LOST, NumberFormats.grouped(lost))
-                        : texts.say(StageText.TRUNCATED, NumberFormats.grouped(deleted.count()));
+                        ? say("%s lost", NumberFormats.grouped(lost))
+                        : say("%s deleted", NumberFormats.grouped(deleted.count()));
         double top = lane.box().bottom() + RecordMeasures.READ;
         Ink ink = lost > 0 ? Ink.DANGER_TEXT : Ink.MUTED;
         double y = top + RecordMeasures.OFFSETS / 2 + EDGE;
@@ -368,9 +365,8 @@ final class RecordCells {
         }
         // A compacted log has fewer records than offsets.
         boolean isCounted = lane.log().compactedTo() <= lane.log().logStartOffset();
-        PanelTexts texts = content.options().texts();
-        String brief = texts.say(StageText.OLDER, "").strip();
-        String whole = isCounted ? texts.say(StageText.OLDER, NumberFormats.grouped(older)) : brief;
+        String brief = say("%s older", "").strip();
+        String whole = isCounted ? say("%s older", NumberFormats.grouped(older)) : brief;
         double width = lane.x(lane.first()) - lane.box().x() - RecordMeasures.GAP;
         String text = drawing.width(whole, TextStyle.SMALL) <= width ? whole : brief;
         note(lane, "older", text, say("%s records are not drawn", whole), lane.box().x());
@@ -381,7 +377,7 @@ final class RecordCells {
         boolean isElsewhere = lane.first() + lane.cells() < RecordMeasures.end(lane.partition());
         if (behind > 0 && isElsewhere) {
             String text =
-                    content.options().texts().say(StageText.BEHIND, NumberFormats.grouped(behind));
+                    say("%s behind", NumberFormats.grouped(behind));
             double x = lane.x(end) + RecordMeasures.GAP;
             if (x + drawing.width(text, TextStyle.SMALL) <= lane.box().right()) {
                 note(lane, "behind", text, say("%s the longest replica", text), x);

@@ -1,10 +1,11 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.english;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -25,8 +26,8 @@ record RoleWord(Term term, String text, Ink ink, Tint fill, Tint edge, Shape.Das
         ReplicaRole role = StageContent.role(node, partition);
         // A node that is down keeps its role until the controller elects another leader.
         Term term = partition.leader() == node.id() ? Term.LEADER : Term.FOLLOWER;
-        StageText word = term == Term.LEADER ? StageText.LEADER : StageText.FOLLOWER;
-        String text = content.options().texts().say(word);
+        String word = term == Term.LEADER ? english("leader") : english("follower");
+        String text = say(word);
         Tint accent = Tint.of(Ink.ACCENT);
         Tint card = Tint.of(Ink.CARD_BORDER);
         Shape.Dash solid = Shape.Dash.SOLID;

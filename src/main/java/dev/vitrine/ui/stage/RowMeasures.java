@@ -1,7 +1,8 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.draw.NumberFormats;
@@ -91,9 +92,9 @@ record RowMeasures(
         double widest =
                 Math.max(
                         measure.width(
-                                options.texts().say(StageText.LEADER), TextStyle.SMALL_STRONG),
+                                say("leader"), TextStyle.SMALL_STRONG),
                         measure.width(
-                                options.texts().say(StageText.FOLLOWER), TextStyle.SMALL_STRONG));
+                                say("follower"), TextStyle.SMALL_STRONG));
         return Math.ceil(widest) + 2 * WORD_PADDING;
     }
 

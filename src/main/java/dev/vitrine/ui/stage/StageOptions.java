@@ -3,7 +3,6 @@ package dev.vitrine.ui.stage;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
 
 import java.util.Collections;
 import java.util.EnumSet;
@@ -16,11 +15,10 @@ import java.util.Set;
 ///   lesson does not point at is dimmed
 /// @param terms the terms that are explained; labels of others are left out
 /// @param turn the actions of the student's turn that are still to be done; their controls pulse
-/// @param texts the texts of a lesson's stage in the user's language
 /// @param holds the faults that hold frames. While time stands still all frames wait, and a lesson
 ///   shows only these
 public record StageOptions(
-        boolean isLesson, Set<Term> terms, List<Action> turn, PanelTexts texts, Links holds) {
+        boolean isLesson, Set<Term> terms, List<Action> turn, Links holds) {
     /// For exploring freely: all labels.
     public static final StageOptions EXPLORE =
             new StageOptions(false, EnumSet.allOf(Term.class), List.of());
@@ -36,13 +34,8 @@ public record StageOptions(
     }
 
     /// Without a fault that holds frames.
-    public StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn, PanelTexts texts) {
-        this(isLesson, terms, turn, texts, Links.CLEAR);
-    }
-
-    /// In English.
     public StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn) {
-        this(isLesson, terms, turn, PanelTexts.ENGLISH);
+        this(isLesson, terms, turn, Links.CLEAR);
     }
 
     /// Whether no label is left out.

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.GroupProtocol;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -126,7 +125,7 @@ final class Tooltips {
         if (consumed != null) {
             tip.append(say("\nconsumed ")).append(NumberFormats.grouped(consumed.consumed()));
         }
-        return client.gone().isEmpty() ? tip.toString() : tip + "\n" + sentence(client.gone());
+        return client.gone().isEmpty() ? tip.toString() : tip + "\n" + say(client.gone());
     }
 
     static String of(GroupView group) {

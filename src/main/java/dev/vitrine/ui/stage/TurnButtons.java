@@ -1,10 +1,10 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.file.PanelTexts;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawingAction.Verb;
@@ -62,7 +62,7 @@ final class TurnButtons {
         double width = -GAP;
         for (int i = 0; i < turn.size(); i++) {
             if (isHere(turn.get(i), content)) {
-                String text = text(turn.get(i), content.options().texts());
+                String text = text(turn.get(i));
                 texts.put(i, text);
                 width += width(drawing, text) + GAP;
             }
@@ -105,39 +105,39 @@ final class TurnButtons {
         return Math.ceil(drawing.width(text, TextStyle.STRONG)) + 2 * PADDING;
     }
 
-    static String text(Action action, PanelTexts texts) {
+    static String text(Action action) {
         return switch (action) {
             case Action.CreatePartitions(String topic, int partitions, var _) ->
-                    texts.say(StageText.ADD_PARTITIONS, topic, partitions);
+                    say("Give %s %s partitions", topic, partitions);
             case Action.Configure(var _, String setting, String value) when value != null ->
-                    texts.say(StageText.CHANGE_SETTING, setting, value);
+                    say("Set %s to %s", setting, value);
             case Action.Configure(var _, String setting, var _) ->
-                    texts.say(StageText.RESET_SETTING, setting);
-            case Action.AddBroker _ -> texts.say(StageText.ADD_BROKER);
+                    say("Set %s to its default", setting);
+            case Action.AddBroker _ -> say("Add a broker");
             case Action.Reassign(var partition, List<Integer> replicas) ->
-                    texts.say(
-                            StageText.MOVE_PARTITION,
+                    say(
+                            "Move %s to brokers %s",
                             partition,
                             replicas.stream()
                                     .map(String::valueOf)
                                     .collect(Collectors.joining(", ")));
             case Action.Elect(var partition, boolean unclean) ->
-                    texts.say(
-                            unclean ? StageText.ELECT_ANY_LEADER : StageText.ELECT_PREFERRED_LEADER,
+                    say(
+                            unclean ? "Elect any leader for %s" : "Elect the preferred leader of %s",
                             partition);
             case Action.SetOffsets(NewOffsets offsets) ->
                     switch (offsets.position()) {
                         case Position.Beginning() ->
-                                texts.say(
-                                        StageText.OFFSETS_TO_BEGINNING,
+                                say(
+                                        "Set %s to the beginning of %s",
                                         offsets.group(),
                                         offsets.place());
                         case Position.End() ->
-                                texts.say(
-                                        StageText.OFFSETS_TO_END, offsets.group(), offsets.place());
+                                say(
+                                        "Set %s to the end of %s", offsets.group(), offsets.place());
                         case Position.At(long offset) ->
-                                texts.say(
-                                        StageText.OFFSETS_TO,
+                                say(
+                                        "Set %s to offset %s of %s",
                                         offsets.group(),
                                         offset,
                                         offsets.place());

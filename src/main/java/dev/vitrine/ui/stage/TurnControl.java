@@ -1,8 +1,10 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.english;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Action;
-import dev.vitrine.lesson.file.PanelTexts;
-import dev.vitrine.lesson.file.StageText;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.ui.draw.Box;
@@ -30,7 +32,7 @@ record TurnControl(
     static List<TurnControl> of(StageOptions options, Snapshot snapshot) {
         List<TurnControl> controls = new ArrayList<>();
         for (int i = 0; i < options.turn().size(); i++) {
-            TurnControl control = of(i, options.turn().get(i), options.texts(), snapshot);
+            TurnControl control = of(i, options.turn().get(i), snapshot);
             if (control != null) {
                 controls.add(control);
             }
@@ -39,32 +41,32 @@ record TurnControl(
     }
 
     private static @Nullable TurnControl of(
-            int index, Action action, PanelTexts texts, Snapshot snapshot) {
+            int index, Action action, Snapshot snapshot) {
         return switch (action) {
-            case Action.StartProducer(var plan) -> start(index, plan.name(), true, texts, snapshot);
+            case Action.StartProducer(var plan) -> start(index, plan.name(), true, snapshot);
             case Action.StartConsumer(var plan) ->
-                    start(index, plan.name(), false, texts, snapshot);
+                    start(index, plan.name(), false, snapshot);
             case Action.StopClient(String client) ->
-                    stop(index, client, StageText.CLOSE, texts, snapshot);
+                    stop(index, client, english("Close"), snapshot);
             case Action.CrashClient(String client) ->
-                    stop(index, client, StageText.PULL_THE_PLUG, texts, snapshot);
+                    stop(index, client, english("Pull the plug"), snapshot);
             case Action.PauseClient(String client) ->
-                    stop(index, client, StageText.PAUSE, texts, snapshot);
+                    stop(index, client, english("Pause"), snapshot);
             case Action.ResumeClient(String client) ->
-                    on(index, client, texts.say(StageText.RESUME), snapshot);
+                    on(index, client, say("Continue"), snapshot);
             case Action.Send send ->
-                    on(index, send.producer(), words(send, texts, snapshot), snapshot);
+                    on(index, send.producer(), words(send, snapshot), snapshot);
             case Action.DeleteKey(String producer, String key) ->
-                    on(index, producer, texts.say(StageText.DELETE_KEY, key), snapshot);
+                    on(index, producer, say("Delete %s", key), snapshot);
             case Action.Transact(String producer, TransactionCall call) ->
                     on(
                             index,
                             producer,
-                            texts.say(
+                            say(
                                     switch (call) {
-                                        case BEGIN -> StageText.BEGIN;
-                                        case COMMIT -> StageText.COMMIT;
-                                        case ABORT -> StageText.ABORT;
+                                        case BEGIN -> "Begin a transaction";
+                                        case COMMIT -> "Commit";
+                                        case ABORT -> "Abort";
                                     }),
                             snapshot);
             case Action.Administrative _,
@@ -77,22 +79,22 @@ record TurnControl(
     }
 
     private static @Nullable TurnControl start(
-            int index, String client, boolean produces, PanelTexts texts, Snapshot snapshot) {
+            int index, String client, boolean produces, Snapshot snapshot) {
         ClientView known = snapshot.client(client);
         if (known != null && known.isHere()) {
             return null;
         }
         String words =
                 known == null
-                        ? "+ " + texts.say(StageText.START_CLIENT, nameOf(client))
-                        : texts.say(StageText.OPEN_AGAIN);
+                        ? "+ " + say("Start %s", nameOf(client))
+                        : say("Open again");
         return new TurnControl(index, client, produces, words, Pulsing.Effect.STARTS);
     }
 
     private static TurnControl stop(
-            int index, String client, StageText words, PanelTexts texts, Snapshot snapshot) {
+            int index, String client, String words, Snapshot snapshot) {
         return new TurnControl(
-                index, client, produces(client, snapshot), texts.say(words), Pulsing.Effect.STOPS);
+                index, client, produces(client, snapshot), say(words), Pulsing.Effect.STOPS);
     }
 
     private static TurnControl on(int index, String client, String words, Snapshot snapshot) {
@@ -105,16 +107,16 @@ record TurnControl(
         return known != null && known.produces();
     }
 
-    private static String words(Action.Send send, PanelTexts texts, Snapshot snapshot) {
+    private static String words(Action.Send send, Snapshot snapshot) {
         if (!send.key().isEmpty()) {
-            return texts.say(StageText.SEND_FOR, send.key());
+            return say("Send for %s", send.key());
         }
         ClientView producer = snapshot.client(send.producer());
         String topic = producer == null ? "" : producer.topic();
-        return texts.say(
-                StageText.SEND,
+        return say(
+                "Send %s %s",
                 NumberFormats.grouped(send.records()),
-                texts.records(topic, send.records()));
+                RecordNoun.of(topic, send.records()));
     }
 
     /// A client's name as a card shows it: `kitchen` is `Kitchen`.
@@ -123,7 +125,7 @@ record TurnControl(
     }
 
     /// Adds the element that makes a place a button.
-    void place(DrawingBuilder drawing, Box box, PanelTexts texts) {
+    void place(DrawingBuilder drawing, Box box) {
         DrawingAction action = new DrawingAction(DrawingAction.Verb.TURN, index);
         drawing.add(
                 new DrawnElement(
@@ -131,7 +133,7 @@ record TurnControl(
                         DrawnElement.Role.BUTTON,
                         words,
                         effect.name(),
-                        texts.say(StageText.YOUR_TURN, words + " (" + nameOf(client) + ")"),
+                        say("Your turn: %s", words + " (" + nameOf(client) + ")"),
                         box,
                         null,
                         action,

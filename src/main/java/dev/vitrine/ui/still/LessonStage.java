@@ -4,7 +4,6 @@ import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -27,7 +26,6 @@ import java.util.Set;
 /// records, and only with labels that the lesson has explained.
 public final class LessonStage {
     private final StillSnapshots snapshots;
-    private final PanelTexts texts;
     private final StageLayout layout = new StageLayout();
 
     /// Null for all labels.
@@ -37,10 +35,8 @@ public final class LessonStage {
     private Guidance guidance = Guidance.NONE;
 
     /// @param feed has all events of the player's cluster
-    /// @param texts in the language of the lesson
-    public LessonStage(Player player, SnapshotFeed feed, PanelTexts texts) {
+    public LessonStage(Player player, SnapshotFeed feed) {
         this.snapshots = new StillSnapshots(player, feed);
-        this.texts = texts;
         List<Term> known = player.lesson().knows();
         this.terms = known == null ? null : EnumSet.noneOf(Term.class);
         if (known != null && terms != null) {
@@ -75,7 +71,7 @@ public final class LessonStage {
     private Drawing drawAt(Snapshot snapshot, Palette palette, double width, double height) {
         layout.setOptions(
                 new StageOptions(
-                        true, terms == null ? EnumSet.allOf(Term.class) : terms, List.of(), texts));
+                        true, terms == null ? EnumSet.allOf(Term.class) : terms, List.of()));
         DrawingInput input =
                 new DrawingInput(
                         snapshot,

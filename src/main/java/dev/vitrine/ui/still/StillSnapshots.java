@@ -2,7 +2,6 @@ package dev.vitrine.ui.still;
 
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.challenge.Activity;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.live.DilatableClock;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.SnapshotFeed;
@@ -61,8 +60,7 @@ final class StillSnapshots {
                 new Activity(
                         player.run().cluster(),
                         workload,
-                        player.run().timings(),
-                        PanelTexts.ENGLISH);
+                        player.run().timings());
         this.feed = feed;
         feed.add(this::take);
     }

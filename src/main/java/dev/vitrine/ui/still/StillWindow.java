@@ -1,5 +1,7 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.text.Texts;
+
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -40,8 +42,9 @@ final class StillWindow implements AutoCloseable {
         preferences.size(format.width(), format.height());
         preferences.look(format.theme() == Theme.DARK ? Look.DARK : Look.LIGHT);
         preferences.motion(Motion.REDUCED);
-        window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
-        model().phrasesProperty().set(library.phrases());
+        Texts.use(library.phrases());
+window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
+        
         model().glossaryProperty().set(library.glossary());
         contents = StillRecords.of(player.run());
         history = player.run().workload().history();

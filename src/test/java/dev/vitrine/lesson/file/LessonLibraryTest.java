@@ -1,5 +1,13 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.text.Texts;
+
+import static dev.vitrine.text.Texts.say;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import dev.vitrine.text.BackToEnglish;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -25,6 +33,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
+@ExtendWith(BackToEnglish.class)
 final class LessonLibraryTest {
     private static final Path SCENARIOS = Path.of("scenarios");
 
@@ -46,7 +55,7 @@ final class LessonLibraryTest {
         LessonLibrary library = new LessonLibrary(folder, LessonLibrary.ENGLISH);
 
         assertThat(library.languages()).containsExactlyInAnyOrder("en", "pt", "pt-BR", "zh-Hant");
-        assertThat(library.in("pt-BR").sentences()).containsEntry("nobody", "ninguém");
+        assertThat(library.in("pt-BR").phrases().translations()).containsEntry("nobody", "ninguém");
         assertThat(
                         Stream.of("pt-BR", "pt-PT", "zh-Hant-TW", "fr-FR")
                                 .map(tag -> library.languageFor(Locale.forLanguageTag(tag))))
@@ -144,7 +153,9 @@ final class LessonLibraryTest {
 
     @Test
     void panelTextsAreInTheLanguageOfTheLibrary() {
-        assertThat(shipped.in("de").phrases().say(PanelText.WAITING_FOR, "einen neuen Leader"))
+        Texts.use(shipped.in("de").phrases());
+
+assertThat(say("Waiting for %s …", "einen neuen Leader"))
                 .isEqualTo("Warten auf einen neuen Leader …");
     }
 
@@ -153,7 +164,9 @@ final class LessonLibraryTest {
         Files.createDirectory(folder.resolve("fr"));
         Files.writeString(folder.resolve("fr/phrases.json"), "{ \"%d of %d\": \"%2$d, %1$d\" }");
 
-        assertThat(new LessonLibrary(folder, "fr").phrases().say(PanelText.CHAPTERS, 1, 3))
+        Texts.use(new LessonLibrary(folder, "fr").phrases());
+
+assertThat(say("%d of %d", 1, 3))
                 .isEqualTo("3, 1");
     }
 

@@ -44,7 +44,7 @@ final class ShortCauseOfLessonsTest {
                     event -> {
                         projector.apply(event);
                         ShortCause.of(projector.snapshot())
-                                .ifPresent(last -> said.add(last.text()));
+                                .ifPresent(last -> said.add(last.text().toString()));
                     });
         }
         assertThat(said).anyMatch(text -> text.matches(sentence));

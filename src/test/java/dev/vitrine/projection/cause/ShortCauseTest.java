@@ -1,11 +1,18 @@
 package dev.vitrine.projection.cause;
 
+import dev.vitrine.text.Texts;
+
+import static dev.vitrine.text.Texts.say;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import dev.vitrine.text.BackToEnglish;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.EventsByHand;
 import dev.vitrine.projection.cause.ShortCause.Sentence;
 
@@ -15,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// What a student reads after something happened: one sentence with the cause.
+@ExtendWith(BackToEnglish.class)
 final class ShortCauseTest extends EventsByHand {
     private static final String SESSION = "session.timeout.ms";
 
@@ -24,7 +32,7 @@ final class ShortCauseTest extends EventsByHand {
 
     private String text() {
         now += 1_000;
-        return last().text();
+        return last().text().toString();
     }
 
     private void left(String member, Reason why) {
@@ -50,7 +58,7 @@ final class ShortCauseTest extends EventsByHand {
         partition(List.of(2, 3), 2, 1, new Reason.BrokerFenced(1));
         fence(1);
         Sentence taken = last();
-        assertThat(taken.text())
+        assertThat(taken.text().toString())
                 .isEqualTo("Broker 1 was silent for 0.9 s, so broker 2 now leads orders-0.");
         assertThat(taken.about()).isEqualTo(ORDERS_0);
         assertThat(CauseChain.find(projector.snapshot().diagnostics().changes(), taken.seq()))
@@ -172,7 +180,7 @@ final class ShortCauseTest extends EventsByHand {
                         1, now, "orders", 0, 0, 19, 2_000, new Reason.RecordsTooOld(60_000)));
         emit(new Event.LogStartMoved(1, now, "orders", 0, 20));
         Sentence first = last();
-        assertThat(first.text())
+        assertThat(first.text().toString())
                 .isEqualTo(
                         "Kafka deleted the records of orders-0 before offset 20, because they were"
                                 + " too old.");
@@ -235,12 +243,10 @@ final class ShortCauseTest extends EventsByHand {
 
     @Test
     void sentenceIsTranslated() {
-        PanelTexts german =
-                new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH).in("de").phrases();
+        Texts.use(LessonLibrary.shipped("de").phrases());
         partition(List.of(2, 3), 2, 1, new Reason.BrokerFenced(1));
         fence(1);
-        assertThat(ShortCause.of(projector.snapshot(), german::say))
-                .map(Sentence::text)
+        assertThat(ShortCause.of(projector.snapshot())).map(found -> say(found.text()))
                 .contains(
                         "Broker 1 hat sich 0.9 s lang nicht gemeldet, deshalb ist jetzt Broker 2"
                                 + " der Leader von orders-0.");

@@ -72,7 +72,7 @@ final class TransactionCausesTest extends EventsByHand {
                         "group billing waits at offset 5 of orders-0:"
                                 + " it reads committed records only",
                         "the transaction of shop-1 is still open");
-        assertThat(ShortCause.of(projector.snapshot()).orElseThrow().text())
+        assertThat(ShortCause.of(projector.snapshot()).orElseThrow().text().toString())
                 .isEqualTo(
                         "The group billing waits, because a transaction in orders-0 is still"
                                 + " open.");

@@ -7,7 +7,6 @@ import dev.vitrine.event.Reason;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
@@ -176,7 +175,7 @@ final class ClassroomStageTest {
         Links holds = Links.CLEAR.with((Fault.Hold) Fault.parse("hold FETCH clients->1"));
         stage.setOptions(
                 new StageOptions(
-                        true, EnumSet.allOf(Term.class), List.of(), PanelTexts.ENGLISH, holds));
+                        true, EnumSet.allOf(Term.class), List.of(),  holds));
         parkAFetchWhileTimeStandsStill();
         assertThat(draw(440).elements())
                 .extracting(DrawnElement::text)

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.text.Language;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
 class LanguageOfViewsTest {
     @AfterEach
     void english() {
-        Texts.use(LessonLibrary.ENGLISH, Map.of(), Map.of());
+        Texts.use(Language.ENGLISH);
     }
 
     @Test
@@ -38,7 +40,7 @@ class LanguageOfViewsTest {
             english();
             DrawingSource view = Fx.on(exhibit.source()::get);
             texts(view, exhibit);
-            Texts.use(german.language(), german.phrases().translations(), german.sentences());
+            Texts.use(german.phrases());
             DrawingSource other = Fx.on(exhibit.source()::get);
 
             assertThat(texts(view, exhibit))

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.text.Language;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -162,11 +164,11 @@ class WireViewTest {
         Exhibit waiting =
                 new Exhibit(() -> view, "", "", script.snapshot(), script.nowMs(), null, 900, 200);
         try {
-            Texts.use("de", Map.of("response", "Antwort"), Map.of());
+            Texts.use(Language.of("de", Map.of("response", "Antwort")));
 
             assertThat(note(Canned.draw(view, waiting, 900, 200))).contains("no response yet");
         } finally {
-            Texts.use("en", Map.of(), Map.of());
+            Texts.use(Language.ENGLISH);
         }
     }
 

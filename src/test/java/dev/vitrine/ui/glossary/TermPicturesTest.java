@@ -1,5 +1,11 @@
 package dev.vitrine.ui.glossary;
 
+import dev.vitrine.text.Texts;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import dev.vitrine.text.BackToEnglish;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Term;
@@ -38,6 +44,7 @@ import java.util.stream.Stream;
 /// The lessons in `src/test/resources/pictures` make these clusters. `mvn test
 /// -Dtest=TermPicturesTest -Dpictures=write -Druns=log,replicas` plays some of them, and without
 /// `runs` all, and records them anew.
+@ExtendWith(BackToEnglish.class)
 final class TermPicturesTest {
     private static final Path LESSONS = Path.of("src/test/resources/pictures");
     private static final Path RUNS = Path.of("scenarios/pictures");
@@ -88,12 +95,13 @@ final class TermPicturesTest {
     void pictureShowsWhatTheTermMeans(Term term) {
         TermPicture picture = TermPicture.of(term);
         for (String language : SHIPPED.languages()) {
-            PictureView view =
+Texts.use(SHIPPED.in(language).phrases());
+PictureView view =
                     Fx.on(() ->
                             new PictureView(
                                     picture,
                                     PictureRecorder.in(RUNS),
-                                    SHIPPED.in(language).phrases(),
+                                    
                                     Theme.LIGHT,
                                     1));
 

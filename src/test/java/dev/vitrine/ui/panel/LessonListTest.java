@@ -1,9 +1,10 @@
 package dev.vitrine.ui.panel;
 
+import dev.vitrine.text.Language;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
@@ -78,7 +79,7 @@ final class LessonListTest {
     static LessonList list(ObservableValue<@Nullable Catalogue> catalogue, List<String> asked) {
         ObjectProperty<@Nullable Path> chosen = new SimpleObjectProperty<>();
         return new LessonList(
-                new SimpleObjectProperty<>(PanelTexts.ENGLISH),
+                new SimpleObjectProperty<>(Language.ENGLISH),
                 catalogue,
                 chosen,
                 (file, chapter) -> asked.add("start " + file + " " + chapter),

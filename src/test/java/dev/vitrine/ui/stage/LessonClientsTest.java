@@ -1,11 +1,16 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.text.Texts;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import dev.vitrine.text.BackToEnglish;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
@@ -89,8 +94,8 @@ class LessonClientsTest {
             end = run.at(run.size());
         }
         StageLayout stage = Fx.on(StageLayout::new);
-        PanelTexts texts = new LessonLibrary(Path.of("scenarios"), language).phrases();
-        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of(), texts));
+        Texts.use(LessonLibrary.shipped(language).phrases());
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
         Exhibit exhibit = new Exhibit(() -> stage, "", "", end, end.atMs(), null, WIDTH, HEIGHT);
 
         for (double height = 350; height <= HEIGHT; height += 20) {
@@ -206,12 +211,12 @@ class LessonClientsTest {
         Exhibit exhibit = Stages.exhibit(name);
         StageLayout stage = stage(exhibit);
         StageOptions english = stage.options();
+Texts.use(LessonLibrary.shipped("de").phrases());
         stage.setOptions(
                 new StageOptions(
                         true,
                         english.terms(),
-                        english.turn(),
-                        new LessonLibrary(Path.of("scenarios"), "de").phrases()));
+                        english.turn()));
         Drawing drawing = Stages.draw(stage, exhibit, WIDTH, HEIGHT, null);
         for (DrawnElement card : Stages.elements(drawing, DrawnElement.Role.CLIENT)) {
             assertThat(texts(drawing, card.id())).noneMatch(text -> text.contains("…"));

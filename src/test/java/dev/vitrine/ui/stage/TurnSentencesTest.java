@@ -1,5 +1,11 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.text.Texts;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import dev.vitrine.text.BackToEnglish;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -9,7 +15,6 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.file.PanelTexts;
 import dev.vitrine.projection.Projector;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +29,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /// The sentence of a turn names its buttons in quotes, with the words that are on them.
+@ExtendWith(BackToEnglish.class)
 final class TurnSentencesTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
@@ -37,7 +43,8 @@ final class TurnSentencesTest {
     @MethodSource("languages")
     void sentenceNamesTheButtonsOfItsTurn(String language) {
         LessonLibrary library = LESSONS.in(language);
-        List<String> wrong = new ArrayList<>();
+Texts.use(library.phrases());
+List<String> wrong = new ArrayList<>();
         int turns = 0;
         for (Path file : library.files()) {
             Lesson lesson = library.open(file);
@@ -49,7 +56,7 @@ final class TurnSentencesTest {
                 if (step.guidance().isStudentsTurn()) {
                     turns++;
                     String sentence = step.guidance().turn();
-                    Set<String> buttons = buttons(step, library.phrases(), clients);
+                    Set<String> buttons = buttons(step, clients);
                     if (!quoted(sentence).equals(buttons)) {
                         wrong.add(lesson.id() + ": " + sentence + " But it has " + buttons);
                     }
@@ -71,15 +78,15 @@ final class TurnSentencesTest {
     }
 
     /// Runs the actions, and collects the words on their buttons. Those of brokers have only signs.
-    private static Set<String> buttons(Step step, PanelTexts texts, Projector clients) {
+    private static Set<String> buttons(Step step,  Projector clients) {
         Set<String> words = new TreeSet<>();
         for (Action action : step.actions()) {
-            StageOptions turn = new StageOptions(true, Set.of(), List.of(action), texts);
+            StageOptions turn = new StageOptions(true, Set.of(), List.of(action));
             List<TurnControl> controls = TurnControl.of(turn, clients.snapshot());
             if (!controls.isEmpty()) {
                 words.add(controls.getFirst().words());
             } else if (!(action instanceof Action.Break)) {
-                words.add(TurnButtons.text(action, texts));
+                words.add(TurnButtons.text(action));
             }
             run(action, clients);
         }

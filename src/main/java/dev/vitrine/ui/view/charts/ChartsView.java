@@ -2,7 +2,6 @@ package dev.vitrine.ui.view.charts;
 
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Metrics;
@@ -290,7 +289,7 @@ public final class ChartsView implements View {
                     case LEADER -> say("leaders change");
                     case IN_SYNC -> say("in-sync replicas change");
                     case FENCING -> "fencing";
-                    default -> sentence(of.message());
+                    default -> say(of.message());
                 };
         return new Pin(of.atMs(), of.seq(), rank(of), words);
     }

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.view.charts;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.cause.CauseChain;
 import dev.vitrine.projection.snapshot.ClusterChange;
@@ -88,7 +87,7 @@ final class MetricCells {
                 + "\n"
                 + metric.mbean()
                 + "\n"
-                + sentence(metric.says())
+                + say(metric.says())
                 + (cause == null
                         ? ""
                         : say(

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.view.checks;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.InvariantResult;
 import dev.vitrine.projection.snapshot.InvariantResult.Exempt;
@@ -72,7 +71,7 @@ public final class ChecksView implements View {
                         checks.stream()
                                         .mapToDouble(c ->
                                                 canvas.drawing.width(
-                                                        sentence(c.title()), TextStyle.STRONG))
+                                                        say(c.title()), TextStyle.STRONG))
                                         .max()
                                         .orElse(0)
                                 + 16);
@@ -107,7 +106,7 @@ public final class ChecksView implements View {
             canvas.badge(x, y, state, Ink.DANGER_TEXT, Ink.DANGER);
         }
         x += STATE;
-        canvas.text(x, y, nameWidth - 8, sentence(result.title()), TextStyle.STRONG, Ink.TEXT);
+        canvas.text(x, y, nameWidth - 8, say(result.title()), TextStyle.STRONG, Ink.TEXT);
         x += nameWidth;
         String count = count(canvas, result);
         double countWidth = Math.min(COUNT, canvas.drawing.width(count, TextStyle.SMALL));
@@ -115,7 +114,7 @@ public final class ChecksView implements View {
                 x,
                 y,
                 right - countWidth - 16 - x,
-                sentence(result.says()),
+                say(result.says()),
                 TextStyle.BODY,
                 Ink.MUTED);
         canvas.drawing.labelRight(
@@ -128,13 +127,13 @@ public final class ChecksView implements View {
         canvas.element(
                 "check-" + result.id(),
                 DrawnElement.Role.NOTE,
-                sentence(result.title()),
+                say(result.title()),
                 result.holds() ? result.checked() == 0 ? "NOT_CHECKED" : "HOLDS" : "VIOLATED",
-                sentence(result.title())
+                say(result.title())
                         + ": "
                         + state
                         + "\n"
-                        + sentence(result.says())
+                        + say(result.says())
                         + "\n"
                         + count,
                 new Box(
@@ -162,14 +161,14 @@ public final class ChecksView implements View {
     private static Line line(TextCanvas canvas, Violation violation) {
         String ago = say("%s ago", NumberFormats.duration(canvas.input.nowMs() - violation.atMs()));
         return new Line(
-                "violation-", "VIOLATION", sentence(violation.message()), ago, violation.about());
+                "violation-", "VIOLATION", say(violation.message()), ago, violation.about());
     }
 
     private static Line line(TextCanvas canvas, Exempt exempt) {
         String since =
                 say("for %s", NumberFormats.duration(canvas.input.nowMs() - exempt.sinceMs()));
         return new Line(
-                "exempt-", "NOT_CHECKED", sentence(exempt.message()), since, exempt.about());
+                "exempt-", "NOT_CHECKED", say(exempt.message()), since, exempt.about());
     }
 
     private static void draw(
@@ -186,7 +185,7 @@ public final class ChecksView implements View {
                 DrawnElement.Role.NOTE,
                 line.text,
                 line.state,
-                sentence(result.title()) + ", " + line.when + ":\n" + line.text,
+                say(result.title()) + ", " + line.when + ":\n" + line.text,
                 box,
                 subject);
     }

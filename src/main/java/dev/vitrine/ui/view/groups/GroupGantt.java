@@ -1,7 +1,6 @@
 package dev.vitrine.ui.view.groups;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.GroupHistory;
@@ -224,7 +223,7 @@ final class GroupGantt {
         if (!member.isHere()) {
             tip.append(say(": left ")).append(ago(member.leftMs()));
             if (!member.why().isEmpty()) {
-                tip.append(", ").append(sentence(member.why()));
+                tip.append(", ").append(say(member.why()));
             }
             return tip.toString();
         }
@@ -307,7 +306,7 @@ final class GroupGantt {
                     new Shape.Icon(Shape.Glyph.CROSS, new Box(x - 4, y - 6, 8, 8), Tint.of(ink)));
         }
         String what = joins ? say("joined") : say("left");
-        String why = !joins && !member.why().isEmpty() ? ": " + sentence(member.why()) : "";
+        String why = !joins && !member.why().isEmpty() ? ": " + say(member.why()) : "";
         drawing.add(
                 new DrawnElement(
                         (joins ? "groups-joined-" : "groups-left-") + member.memberId(),

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.view.quorum;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.event.Event.QuorumRole;
 import dev.vitrine.projection.snapshot.QuorumStatus;
@@ -193,7 +192,7 @@ final class QuorumMembers {
                 member.up() ? ": " + member.role().name().toLowerCase(Locale.ROOT) : say(": down"));
         tip.append(say(", epoch ")).append(member.epoch());
         if (!member.why().isEmpty()) {
-            tip.append(say("\nBecause ")).append(sentence(member.why()));
+            tip.append(say("\nBecause ")).append(say(member.why()));
         }
         if (fenced) {
             tip.append(say("\nFenced: it cannot lead partitions"));

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.view.timeline;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
@@ -214,7 +213,7 @@ final class TimelineDrawing {
             tip.append(tip.isEmpty() ? "" : "\n")
                     .append(axis.exactTime(line.atMs()))
                     .append("  ")
-                    .append(sentence(line.message()));
+                    .append(say(line.message()));
         }
         if (lines.size() > TIP_LINES_MAX) {
             tip.append(say("\nand ")).append(lines.size() - TIP_LINES_MAX).append(say(" more"));

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.view.transactions;
 
 import static dev.vitrine.text.Texts.say;
-import static dev.vitrine.text.Texts.sentence;
 
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
@@ -234,7 +233,7 @@ final class TransactionRow {
             tip += "\n" + text(step.partitions());
         }
         if (!step.why().equals(Reason.NONE)) {
-            tip += say("\nBecause ") + sentence(ReasonText.message(step.why()));
+            tip += say("\nBecause ") + say(ReasonText.message(step.why()));
         }
         return tip;
     }

@@ -116,7 +116,7 @@ final class NodeWaits {
         return change != null
                 ? new Wait.Change(change)
                 : Wait.State.of(
-                        Texts.sentence(FaultText.in(snapshot).of(fault.fault())),
+                        Texts.say(FaultText.in(snapshot).of(fault.fault())),
                         CLUSTER,
                         List.of());
     }

@@ -86,8 +86,8 @@ record WaitLine(
                                 above,
                                 say("%s ago", TextCanvas.brief(snapshot.atMs() - link.atMs())),
                                 (above == effect ? prefix : say("because "))
-                                        + Texts.sentence(link.message()),
-                                Texts.sentence(link.because()),
+                                        + Texts.say(link.message()),
+                                Texts.say(link.because()),
                                 link.setting(),
                                 link.about(),
                                 link.cause() == ClusterChange.ROOT));

@@ -363,7 +363,7 @@ public final class WhyView implements View {
                 new Shape.Dot(x + SPINE / 2, y, DOT, Tint.of(ink), TextCanvas.GROUND, DOT + 3));
         String time = time(why, link);
         canvas.text(x + SPINE + 6, y, TIME - 8, time, TextStyle.SMALL, Ink.MUTED);
-        String words = (index == 0 ? of.first : say("because ")) + Texts.sentence(link.message());
+        String words = (index == 0 ? of.first : say("because ")) + Texts.say(link.message());
         TextStyle style = row == 0 ? TextStyle.STRONG : TextStyle.BODY;
         words(
                 canvas,
@@ -371,7 +371,7 @@ public final class WhyView implements View {
                 y,
                 words,
                 style,
-                Texts.sentence(link.because()),
+                Texts.say(link.because()),
                 link.setting());
         canvas.drawing.add(
                 new DrawnElement(
@@ -425,8 +425,8 @@ public final class WhyView implements View {
     }
 
     private static String sentence(ClusterChange link) {
-        String reason = Texts.sentence(link.because()) + " " + link.setting();
-        return Texts.sentence(link.message()) + (reason.isBlank() ? "" : ": " + reason.strip());
+        String reason = Texts.say(link.because()) + " " + link.setting();
+        return Texts.say(link.message()) + (reason.isBlank() ? "" : ": " + reason.strip());
     }
 
     private static String time(CauseChain why, ClusterChange link) {

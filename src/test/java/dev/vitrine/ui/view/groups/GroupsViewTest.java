@@ -1,5 +1,7 @@
 package dev.vitrine.ui.view.groups;
 
+import dev.vitrine.text.Language;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Subject;
@@ -198,10 +200,10 @@ class GroupsViewTest {
         Drawing english = draw("paused-member");
         Drawing german;
         try {
-            Texts.use("de", Map.of("joined", "beigetreten", "left", "gegangen"), Map.of());
+            Texts.use(Language.of("de", Map.of("joined", "beigetreten", "left", "gegangen")));
             german = draw("paused-member");
         } finally {
-            Texts.use("en", Map.of(), Map.of());
+            Texts.use(Language.ENGLISH);
         }
 
         assertThat(dotsAndIcons(german)).isNotEmpty().isEqualTo(dotsAndIcons(english));
