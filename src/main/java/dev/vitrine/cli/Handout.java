@@ -76,7 +76,7 @@ final class Handout implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
- in.use();
+        in.use();
         Path file = in.file(lesson);
         Lesson parsed = in.read(file);
         if (parsed.isChallenge()) {
@@ -90,8 +90,7 @@ final class Handout implements Callable<Integer> {
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player = Player.open(parsed, parsed.timings(), hub, config -> config)) {
             LessonTranscript transcript =
-                    new LessonTranscript(
-                            parsed, new SvgStage(new LessonStage(player, feed)));
+                    new LessonTranscript(parsed, new SvgStage(new LessonStage(player, feed)));
             player.setHurrying(true);
             Outcome outcome = player.play(transcript);
             PrintWriter err = spec.commandLine().getErr();

@@ -67,7 +67,10 @@ final class ChallengeRun {
         Map<String, String> before = settings.values(observer.now());
         executor.setLimits(action -> {
             if (!settings.allows(action)) {
-                throw new ClusterException(say("This challenge does not allow that. You may change only: %s.", names()));
+                throw new ClusterException(
+                        say(
+                                "This challenge does not allow that. You may change only: %s.",
+                                names()));
             }
         });
         Map<String, String> open = audience.awaitChanges(challenge, settings);
@@ -135,9 +138,8 @@ final class ChallengeRun {
         if (!isSettled) {
             throw new LessonFailedException(
                     say(
-                                    "After %d seconds the test still waits: %s",
-                                    TimeUnit.MILLISECONDS.toSeconds(Activity.SETTLES_MS_MAX),
-                                    busy[0]));
+                            "After %d seconds the test still waits: %s",
+                            TimeUnit.MILLISECONDS.toSeconds(Activity.SETTLES_MS_MAX), busy[0]));
         }
     }
 

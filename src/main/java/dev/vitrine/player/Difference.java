@@ -1,7 +1,6 @@
 package dev.vitrine.player;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
@@ -17,11 +16,19 @@ import java.util.stream.Collectors;
 /// @param repairs the actions that restore it
 record Difference(Kind kind, Subject subject, boolean isController, List<Action> repairs) {
     enum Kind {
-        GONE(english("%s is not running, and this step needs it."), english("%s are not running, and this step needs them.")),
-        PAUSED(english("%s is paused, and this step needs it."), english("%s are paused, and this step needs them.")),
-        STOPPED_MESSAGES(english("Messages are stopped on their way, and this step needs them."), english("Messages are stopped on their way, and this step needs them.")),
+        GONE(
+                english("%s is not running, and this step needs it."),
+                english("%s are not running, and this step needs them.")),
+        PAUSED(
+                english("%s is paused, and this step needs it."),
+                english("%s are paused, and this step needs them.")),
+        STOPPED_MESSAGES(
+                english("Messages are stopped on their way, and this step needs them."),
+                english("Messages are stopped on their way, and this step needs them.")),
         /// It runs, but the script has stopped it or has never started it.
-        UNEXPECTED(english("This step only works without %s."), english("This step only works without %s."));
+        UNEXPECTED(
+                english("This step only works without %s."),
+                english("This step only works without %s."));
 
         private final String ofOne;
         private final String ofSome;

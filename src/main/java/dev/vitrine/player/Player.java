@@ -322,7 +322,9 @@ public final class Player implements AutoCloseable {
         try {
             return AnswerChecker.of(asked, answer, observer.facts());
         } catch (LessonFailedException e) {
-            if (repairs.afterFailure(say("The cluster is not yet in the state that this step needs."), audience)
+            if (repairs.afterFailure(
+                            say("The cluster is not yet in the state that this step needs."),
+                            audience)
                     == Repairs.Next.END) {
                 throw e;
             }

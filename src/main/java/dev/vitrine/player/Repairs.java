@@ -1,7 +1,6 @@
 package dev.vitrine.player;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.FaultSyntaxException;
@@ -60,7 +59,8 @@ final class Repairs {
 
     private boolean hasGivenUp;
 
-    private String whyGivenUp = english("The cluster was changed, so this step went differently. The lesson goes on.");
+    private String whyGivenUp =
+            english("The cluster was changed, so this step went differently. The lesson goes on.");
 
     Repairs(
             Cluster cluster,
@@ -150,7 +150,10 @@ final class Repairs {
     /// @param failure what has not happened, as a sentence
     Next afterFailure(String failure, Audience audience) throws InterruptedException {
         if (offers == OFFERS_MAX) {
-            giveUp(english("The cluster was changed, so this step went differently. The lesson goes on."));
+            giveUp(
+                    english(
+                            "The cluster was changed, so this step went differently. The lesson"
+                                    + " goes on."));
             return Next.GO_ON;
         }
         offers++;
@@ -162,10 +165,7 @@ final class Repairs {
 
     private boolean offer(List<Difference> differences, String failure, Audience audience)
             throws InterruptedException {
-        String sentence =
-                differences.isEmpty()
-                        ? failure
-                        : Difference.sentence(differences);
+        String sentence = differences.isEmpty() ? failure : Difference.sentence(differences);
         List<Action> repairs =
                 differences.stream().flatMap(each -> each.repairs().stream()).toList();
         if (!audience.awaitRepair(sentence, repairs)) {

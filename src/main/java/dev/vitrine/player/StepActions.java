@@ -1,7 +1,6 @@
 package dev.vitrine.player;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
@@ -59,8 +58,7 @@ final class StepActions {
     /// Runs the actions that a lesson begins with.
     void setUp(List<Action> actions, Audience audience) throws InterruptedException {
         for (Action action : actions) {
-            repairs.untilDone(
-                    () -> runner.perform(action, audience), failed(action, audience), audience);
+            repairs.untilDone(() -> runner.perform(action, audience), failed(action), audience);
         }
     }
 
@@ -120,20 +118,18 @@ final class StepActions {
         repairBefore(left, audience);
         for (Action action : left) {
             for (Action each : resolve(action, audience)) {
-                repairs.untilDone(
-                        () -> runner.announce(each, audience), failed(each, audience), audience);
+                repairs.untilDone(() -> runner.announce(each, audience), failed(each), audience);
             }
         }
     }
 
     private List<Action> resolve(Action action, Audience audience) throws InterruptedException {
         List<Action> resolved = new ArrayList<>();
-        repairs.untilDone(
-                () -> resolved.addAll(runner.resolve(action)), failed(action, audience), audience);
+        repairs.untilDone(() -> resolved.addAll(runner.resolve(action)), failed(action), audience);
         return resolved;
     }
 
-    private static String failed(Action action, Audience audience) {
+    private static String failed(Action action) {
         return say("This did not work: %s.", action.text());
     }
 
@@ -165,7 +161,10 @@ final class StepActions {
         List<Action> left = turn.open(observer.now());
         turn.done().forEach(script::add);
         if (turn.isOutOfOrder()) {
-            repairs.giveUp(english("You did this in another order, so the step went differently. The lesson goes on."));
+            repairs.giveUp(
+                    english(
+                            "You did this in another order, so the step went differently. The"
+                                    + " lesson goes on."));
         }
         return left;
     }

@@ -1,8 +1,10 @@
 package dev.vitrine.ui;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Action.AddBroker;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.file.PanelText;
+import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.action.AddActions;
 import dev.vitrine.ui.action.BrokerActions;
@@ -53,7 +55,6 @@ import javafx.scene.Scene;
 import javafx.stage.Stage;
 
 import java.time.ZoneId;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /// The main window. Creates all parts and connects them; no part knows it. Tests read the fields
@@ -199,7 +200,7 @@ public final class VitrineWindow implements AutoCloseable {
 
     private LessonList lessonList(UserLessons own, GlossaryPanel words) {
         return new LessonList(
-                lesson.phrasesProperty(),
+                lesson.languageProperty(),
                 lessons.catalogueProperty(),
                 lessons.chosenProperty(),
                 lessons::start,
@@ -234,7 +235,7 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onCopied(notifications::info, view.model()::snapshot);
         bar.onBackToLesson(layout::open);
         layout.onOpen(() -> bar.backToLesson(""));
-        layout.onExplore(() -> bar.backToLesson("‹ " + lesson.say(PanelText.BACK_TO_LESSON)));
+        layout.onExplore(() -> bar.backToLesson("‹ " + say("Back to the lesson")));
         lessons.setOnLeave(() -> bar.backToLesson(""));
     }
 
@@ -328,6 +329,6 @@ public final class VitrineWindow implements AutoCloseable {
         sessions.close();
         view.close();
         appearance.close();
-        Texts.use(LessonLibrary.ENGLISH, Map.of(), Map.of());
+        Texts.use(Language.ENGLISH);
     }
 }

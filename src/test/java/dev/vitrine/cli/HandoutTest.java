@@ -1,9 +1,8 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.text.Language;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 
 import org.junit.jupiter.api.AfterEach;
@@ -17,7 +16,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 
 /// The command `handout`, with a small lesson.
 @Tag("slow")

@@ -138,7 +138,9 @@ final class KilledBeforehandTest {
             String story = String.join("\n", student.heard);
             assertThat(outcome.broken()).as(story).isEmpty();
             assertThat(student.heard)
-                    .doesNotContain("The cluster was changed, so this step went differently. The lesson goes on.");
+                    .doesNotContain(
+                            "The cluster was changed, so this step went differently. The lesson"
+                                    + " goes on.");
             // The explanations belong to these answers.
             assertThat(choices(lesson, outcome.answers()))
                     .as(story)

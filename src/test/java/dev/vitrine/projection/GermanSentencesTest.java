@@ -1,13 +1,12 @@
 package dev.vitrine.projection;
 
-import dev.vitrine.text.Language;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 
 import org.junit.jupiter.api.AfterEach;

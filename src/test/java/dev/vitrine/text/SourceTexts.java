@@ -10,8 +10,8 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
-import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.SwitchExpressionTree;
+import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
@@ -42,13 +42,12 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
     private static final String VALUE = "\0";
 
     /// The methods that translate a text, or mark one that is translated later.
-    private static final Set<String> TRANSLATING = Set.of("say", "english", "Texts.say", "Message.of");
+    private static final Set<String> TRANSLATING =
+            Set.of("say", "english", "Texts.say", "Message.of");
 
     /// The methods of `NumberFormats` that translate a noun and its plural.
     private static final Set<String> COUNTING =
             Set.of("count", "noun", "NumberFormats.count", "NumberFormats.noun");
-
-    
 
     /// Calls whose texts nobody sees in the window: logs, names of styles and files, comparisons.
     private static final Pattern UNSEEN =
@@ -163,13 +162,21 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
 
         @Override
         public Void visitThrow(ThrowTree thrown, Void unused) {
+            return scanUnseen(List.of(thrown.getExpression()));
+        }
+
+        private Void scanUnseen(List<? extends Tree> parts) {
+            boolean before = isUnseen;
+            isUnseen = true;
+            scan(parts, null);
+            isUnseen = before;
             return null;
         }
 
         @Override
         public Void visitNewClass(NewClassTree made, Void unused) {
             return made.getIdentifier().toString().endsWith("Exception")
-                    ? null
+                    ? scanUnseen(made.getArguments())
                     : super.visitNewClass(made, null);
         }
 
@@ -203,8 +210,14 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
                                     forms(choice.getFalseExpression()).stream())
                             .distinct()
                             .toList();
-            case SwitchExpressionTree choice -> choice.getCases().stream().flatMap(each -> each.getBody() instanceof ExpressionTree result ? forms(result).stream() : Stream.of(VALUE)).toList();
-case BinaryTree sum when sum.getKind() == Tree.Kind.PLUS ->
+            case SwitchExpressionTree choice ->
+                    choice.getCases().stream()
+                            .flatMap(each ->
+                                    each.getBody() instanceof ExpressionTree result
+                                            ? forms(result).stream()
+                                            : Stream.of(VALUE))
+                            .toList();
+            case BinaryTree sum when sum.getKind() == Tree.Kind.PLUS ->
                     forms(sum.getLeftOperand()).stream()
                             .flatMap(left ->
                                     forms(sum.getRightOperand()).stream()

@@ -149,12 +149,14 @@ final class TextsTest {
 
     @Test
     void messagesInValuesAreTranslatedButNamesAreNot() {
-        Texts.use(Language.of("de",
-                Map.of(
-                        "broker %s", "Broker %s",
-                        "%s leads %s", "%2$s wird von %1$s geleitet",
-                        " since %s s", " seit %s s",
-                        "the log", "das Log")));
+        Texts.use(
+                Language.of(
+                        "de",
+                        Map.of(
+                                "broker %s", "Broker %s",
+                                "%s leads %s", "%2$s wird von %1$s geleitet",
+                                " since %s s", " seit %s s",
+                                "the log", "das Log")));
         Message leads =
                 Message.of("%s leads %s", Message.of("broker %s", 2), "the log")
                         .then(Message.of(" since %s s", 3));
@@ -174,7 +176,8 @@ final class TextsTest {
 
     @Test
     void shownTextsChangeTheirLanguageButNamesDoNot() {
-        UnaryOperator<String> german = Texts.use(Language.of("de", Map.of("orders", "Bestellungen")));
+        UnaryOperator<String> german =
+                Texts.use(Language.of("de", Map.of("orders", "Bestellungen")));
         String shown = Texts.say("orders");
 
         UnaryOperator<String> english = Texts.use(Language.ENGLISH);

@@ -1,11 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.text.Texts;
-
-import org.junit.jupiter.api.extension.ExtendWith;
-
-import dev.vitrine.text.BackToEnglish;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Challenge;
@@ -15,6 +9,8 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.player.Turn;
+import dev.vitrine.text.BackToEnglish;
+import dev.vitrine.text.Texts;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
@@ -32,6 +28,7 @@ import javafx.scene.layout.Pane;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -103,7 +100,7 @@ final class LessonFitsTest {
             window.appearance().setPercent(percent);
             window.scene().getRoot().resize(width, height);
             Texts.use(library.phrases());
-window.lesson().languageProperty().set(Texts.language());
+            window.lesson().languageProperty().set(Texts.language());
             return true;
         });
         List<String> found = new ArrayList<>();
@@ -129,7 +126,7 @@ window.lesson().languageProperty().set(Texts.language());
                     window.appearance().setPercent(percent);
                     window.scene().getRoot().resize(width, 720);
                     Texts.use(library.phrases());
-window.lesson().languageProperty().set(Texts.language());
+                    window.lesson().languageProperty().set(Texts.language());
                     window.lesson()
                             .begin(library.open(library.find("kill-the-leader").orElseThrow()));
                     CannedWindow.settle(window);
@@ -162,7 +159,7 @@ window.lesson().languageProperty().set(Texts.language());
             window.lesson().setLecture(true);
             window.scene().getRoot().resize(width, height);
             Texts.use(library.phrases());
-window.lesson().languageProperty().set(Texts.language());
+            window.lesson().languageProperty().set(Texts.language());
             return true;
         });
         List<String> found = new ArrayList<>();

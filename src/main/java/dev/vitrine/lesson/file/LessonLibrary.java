@@ -1,13 +1,12 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.text.Language;
-
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
+import dev.vitrine.text.Language;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

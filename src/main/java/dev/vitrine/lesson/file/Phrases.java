@@ -29,7 +29,9 @@ final class Phrases {
         Json json = Json.parse(source, text);
         Map<String, String> read = Translation.read(source, json).texts();
         if (json instanceof Json.Obj object) {
-            object.fields().forEach((english, field) -> check(english, read.getOrDefault(english, english), source, field));
+            object.fields()
+                    .forEach((english, field) ->
+                            check(english, read.getOrDefault(english, english), source, field));
         }
         return read;
     }

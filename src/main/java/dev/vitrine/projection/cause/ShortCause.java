@@ -1,8 +1,5 @@
 package dev.vitrine.projection.cause;
 
-import dev.vitrine.text.Message;
-
-
 import dev.vitrine.event.Event.PartitionChanged;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
@@ -11,6 +8,7 @@ import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.TopicsFold;
+import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,22 +77,63 @@ public final class ShortCause {
 
     private @Nullable Found explain(ClusterChange change) {
         return switch (change.effect()) {
-            case ChangeEffect.RecordsLost() -> new Found(change, 4, Message.of("%s lost records, because its leader does not have them", partition(change)));
+            case ChangeEffect.RecordsLost() ->
+                    new Found(
+                            change,
+                            4,
+                            Message.of(
+                                    "%s lost records, because its leader does not have them",
+                                    partition(change)));
             case ChangeEffect.PartitionMoved moved -> partition(change, moved);
             case ChangeEffect.LogTruncated(int broker) ->
                     found(
                             change,
                             2,
-                            Message.of("Broker %s had records that the leader of %s does not have", broker, partition(change)),
+                            Message.of(
+                                    "Broker %s had records that the leader of %s does not have",
+                                    broker, partition(change)),
                             Message.of("so it deleted them"));
             case ChangeEffect.RecordsDeleted(long before, Reason why) ->
-                    new Found(change, 1, Message.of(switch (why) { case Reason.RecordsTooOld _ -> "Kafka deleted the records of %s before offset %s, because they were too old"; case Reason.LogTooLarge _ -> "Kafka deleted the records of %s before offset %s, because there were too many"; default -> "The records of %s before offset %s were deleted"; }, partition(change), before));
-            case ChangeEffect.LogCompacted() -> new Found(change, 1, Message.of("Kafka deleted records of %s, because newer ones have the same key", partition(change)));
+                    new Found(
+                            change,
+                            1,
+                            Message.of(
+                                    switch (why) {
+                                        case Reason.RecordsTooOld _ ->
+                                                "Kafka deleted the records of %s before offset %s,"
+                                                        + " because they were too old";
+                                        case Reason.LogTooLarge _ ->
+                                                "Kafka deleted the records of %s before offset %s,"
+                                                        + " because there were too many";
+                                        default ->
+                                                "The records of %s before offset %s were deleted";
+                                    },
+                                    partition(change),
+                                    before));
+            case ChangeEffect.LogCompacted() ->
+                    new Found(
+                            change,
+                            1,
+                            Message.of(
+                                    "Kafka deleted records of %s, because newer ones have the same"
+                                            + " key",
+                                    partition(change)));
             case ChangeEffect.GroupAssigned(boolean isFirst) ->
-                    group(change, Message.of(isFirst ? "so its partitions were shared out" : "so its partitions were shared out again"));
+                    group(
+                            change,
+                            Message.of(
+                                    isFirst
+                                            ? "so its partitions were shared out"
+                                            : "so its partitions were shared out again"));
             case ChangeEffect.GroupHeldBack(TopicPartition id) ->
-                    new Found(change, 1, Message.of("The group %s waits, because a transaction in %s is still open", ((Subject.OfGroup) change.about()).group(), id));
-            case ChangeEffect.GroupEmptied() -> group(change, Message.of("so nobody reads its partitions now"));
+                    new Found(
+                            change,
+                            1,
+                            Message.of(
+                                    "The group %s waits, because a transaction in %s is still open",
+                                    ((Subject.OfGroup) change.about()).group(), id));
+            case ChangeEffect.GroupEmptied() ->
+                    group(change, Message.of("so nobody reads its partitions now"));
             case ChangeEffect.None _,
                     ChangeEffect.BrokerFenced _,
                     ChangeEffect.MemberJoined _,
@@ -134,10 +173,20 @@ public final class ShortCause {
                 moved.why() instanceof Reason.EligibleLeaderElected(Reason of) ? of : moved.why();
         if (why instanceof Reason.LeaderElectedUncleanly
                 || why instanceof Reason.UncleanElectionAllowed) {
-            return new Found(change, 4, Message.of("Broker %s now leads %s although it was not in sync, because no other could", leader, partition));
+            return new Found(
+                    change,
+                    4,
+                    Message.of(
+                            "Broker %s now leads %s although it was not in sync, because no other"
+                                    + " could",
+                            leader, partition));
         }
         if (why instanceof Reason.LeadersBalanced) {
-            return new Found(change, 3, Message.of("Broker %s is in sync again, so it leads %s again", leader, partition));
+            return new Found(
+                    change,
+                    3,
+                    Message.of(
+                            "Broker %s is in sync again, so it leads %s again", leader, partition));
         }
         Message cause = whyBroker(change, why);
         if (cause == null) {
@@ -153,7 +202,9 @@ public final class ShortCause {
                 change,
                 3,
                 cause,
-                moves == 1 ? Message.of("so broker %s now leads %s", leader, partition) : Message.of("so %s partitions now have other leaders", moves));
+                moves == 1
+                        ? Message.of("so broker %s now leads %s", leader, partition)
+                        : Message.of("so %s partitions now have other leaders", moves));
     }
 
     /// How many partitions lost this leader to another for the same cause.
@@ -177,7 +228,11 @@ public final class ShortCause {
     private @Nullable Found inSync(ClusterChange change, ChangeEffect.PartitionMoved moved) {
         List<Integer> joined = without(moved.now(), moved.before());
         if (!joined.isEmpty()) {
-            return found(change, 1, Message.of("Broker %s copied everything", joined.getFirst()), Message.of("so it is in sync again"));
+            return found(
+                    change,
+                    1,
+                    Message.of("Broker %s copied everything", joined.getFirst()),
+                    Message.of("so it is in sync again"));
         }
         List<Integer> left = without(moved.before(), moved.now());
         if (left.isEmpty()) {
@@ -208,8 +263,10 @@ public final class ShortCause {
                         ? Message.of("Broker %s was silent for %s s", broker, seconds(timeoutMs))
                         : Message.of("Broker %s is shutting down", broker);
             }
-            case Reason.BrokerStopping(int broker) -> Message.of("Broker %s is shutting down", broker);
-            case Reason.BrokerRestarted(int broker, boolean _) -> Message.of("Broker %s started again", broker);
+            case Reason.BrokerStopping(int broker) ->
+                    Message.of("Broker %s is shutting down", broker);
+            case Reason.BrokerRestarted(int broker, boolean _) ->
+                    Message.of("Broker %s started again", broker);
             case Reason.BrokerUnfenced(int broker) -> Message.of("Broker %s answers again", broker);
             default -> null;
         };
@@ -233,9 +290,13 @@ public final class ShortCause {
                     case ChangeEffect.MemberLeft(String client, Reason why) ->
                             switch (why) {
                                 case Reason.MemberSessionTimedOut(String _, long timeoutMs) ->
-                                        Message.of("%s was silent for %s s and left the group %s", client, seconds(timeoutMs), group);
+                                        Message.of(
+                                                "%s was silent for %s s and left the group %s",
+                                                client, seconds(timeoutMs), group);
                                 case Reason.RebalanceTimedOut _ ->
-                                        Message.of("%s was too slow and left the group %s", client, group);
+                                        Message.of(
+                                                "%s was too slow and left the group %s",
+                                                client, group);
                                 default -> Message.of("%s left the group %s", client, group);
                             };
                     default -> null;

@@ -24,8 +24,7 @@ public record FaultActions(CurrentSession current) {
             return;
         }
         current.command(
-                now -> now.apply(fault),
-                new Undo.Step(say(description.undone()), back(fault)));
+                now -> now.apply(fault), new Undo.Step(say(description.undone()), back(fault)));
     }
 
     private static FaultDescription describe(Fault fault) {

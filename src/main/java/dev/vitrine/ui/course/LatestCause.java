@@ -38,8 +38,7 @@ final class LatestCause {
             return;
         }
         seen = now;
-        Sentence newest =
-                ShortCause.of(next).orElse(null);
+        Sentence newest = ShortCause.of(next).orElse(null);
         if (newest == null
                 || (sentence != null && newest.seq() <= sentence.seq())
                 || !isExplained(newest.about(), known)) {

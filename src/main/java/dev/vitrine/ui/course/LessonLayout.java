@@ -256,7 +256,6 @@ public final class LessonLayout {
                         true,
                         known == null ? EnumSet.allOf(Term.class) : known,
                         turn == null ? List.of() : turn.due(),
-                        
                         holds));
         stage.redraw();
     }

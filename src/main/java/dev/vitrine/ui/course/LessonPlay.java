@@ -225,7 +225,11 @@ public final class LessonPlay implements Audience {
     ///
     /// @param first the first step that the student sees
     void catchUp(StepPosition first) {
-        lessonModel.enterStep(say("Replaying the earlier chapters without questions. Then chapter %d begins.", first.chapter()), List.of());
+        lessonModel.enterStep(
+                say(
+                        "Replaying the earlier chapters without questions. Then chapter %d begins.",
+                        first.chapter()),
+                List.of());
         first.before(lesson).forEach(step -> introduced.addAll(step.guidance().introduces()));
         learn(introduced);
     }
@@ -584,6 +588,8 @@ public final class LessonPlay implements Audience {
         }
         return facts == 1
                 ? say("End of the lesson. The fact held. You can keep using the cluster.")
-                : say("End of the lesson. All %d facts held. You can keep using the cluster.", facts);
+                : say(
+                        "End of the lesson. All %d facts held. You can keep using the cluster.",
+                        facts);
     }
 }

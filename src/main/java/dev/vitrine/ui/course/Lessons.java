@@ -1,7 +1,5 @@
 package dev.vitrine.ui.course;
 
-import dev.vitrine.text.Language;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
@@ -11,6 +9,7 @@ import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
@@ -61,8 +60,6 @@ public final class Lessons implements LessonPanel.Actions {
     private Runnable started = () -> {};
     private Runnable left = () -> {};
     private Consumer<UnaryOperator<String>> renewed = text -> {};
-
-    
 
     /// The current lesson; null in free play.
     private @Nullable Path playing;
@@ -154,14 +151,14 @@ public final class Lessons implements LessonPanel.Actions {
         Language text = Language.ENGLISH;
         try {
             text = library.phrases();
-            
+
         } catch (LessonFileException e) {
-            
+
             notifications.error(String.valueOf(e.getMessage()));
         }
         UnaryOperator<String> change = Texts.use(text);
-model.languageProperty().set(text);
-renewed.accept(change);
+        model.languageProperty().set(text);
+        renewed.accept(change);
         readGlossary();
     }
 
@@ -182,7 +179,7 @@ renewed.accept(change);
     /// Reads the list of lessons.
     public void list() {
         LessonLibrary from = library;
-        
+
         List<Path> own = preferences.ownLessons();
         int mine = ++readings;
         commands.ask(

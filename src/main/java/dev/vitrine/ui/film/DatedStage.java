@@ -2,7 +2,6 @@ package dev.vitrine.ui.film;
 
 import static dev.vitrine.text.Texts.say;
 
-
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.ui.draw.Box;
@@ -91,8 +90,7 @@ public final class DatedStage implements DrawingSource {
         if (last != null) {
             double left = right + MARGIN;
             String words =
-                    drawing.fit(
-                            say(last.message()), box.right() - MARGIN - left, TextStyle.TITLE);
+                    drawing.fit(say(last.message()), box.right() - MARGIN - left, TextStyle.TITLE);
             drawing.label(left, box.centreY(), words, TextStyle.TITLE, ink(last), panel);
         }
     }

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.glossary;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
@@ -231,12 +230,8 @@ public final class GlossaryPanel extends VBox {
                         GAP,
                         name,
                         text(meaning, Styles.MUTED, "meaning", EnumSet.of(term)),
-                        new PictureView(
-                                TermPicture.of(term),
-                                stages,
-                                
-                                theme,
-                                resolution));
+                        new PictureView(TermPicture.of(term), stages, theme, resolution));
+
         entry.setId("entry");
         entry.getStyleClass().add("v-entry");
         Catalogue all = catalogue.getValue();

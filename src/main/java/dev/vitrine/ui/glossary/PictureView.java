@@ -39,11 +39,7 @@ final class PictureView extends Region {
     private Box part = new Box(0, 0, 0, 0);
 
     /// @param resolution window pixels per pixel of this node
-    PictureView(
-            TermPicture picture,
-            RecordedStages stages,
-            Theme theme,
-            double resolution) {
+    PictureView(TermPicture picture, RecordedStages stages, Theme theme, double resolution) {
         this.picture = picture;
         this.resolution = resolution;
         setId("picture");

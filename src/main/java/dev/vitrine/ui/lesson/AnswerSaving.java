@@ -1,7 +1,6 @@
 package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
@@ -54,7 +53,9 @@ final class AnswerSaving extends VBox {
                         .toList();
         show(
                 say(
-                        "The file has your first answer to each question. Right in this lesson: %d of %d. In all lessons: %d of %d.", right(here), here.size(), right(all), all.size()),
+                        "The file has your first answer to each question. Right in this lesson: %d"
+                                + " of %d. In all lessons: %d of %d.",
+                        right(here), here.size(), right(all), all.size()),
                 name,
                 button("save-answers", english("Save my answers…"), this::save),
                 button("other-student", english("Another student…"), this::offerToDelete));
@@ -67,7 +68,9 @@ final class AnswerSaving extends VBox {
     private void offerToDelete() {
         Button cancel = button("keep-answers", english("Delete nothing"), this::offerToSave);
         show(
-                say("Delete the answers that this computer has stored for all lessons? Saved files stay."),
+                say(
+                        "Delete the answers that this computer has stored for all lessons? Saved"
+                                + " files stay."),
                 button("delete-answers", english("Delete all and start again"), this::startAfresh),
                 button("keep-run", english("Keep only the answers of this run"), this::keepRun),
                 cancel);

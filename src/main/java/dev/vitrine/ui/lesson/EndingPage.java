@@ -97,8 +97,7 @@ final class EndingPage extends VBox {
                                     EnumSet.noneOf(Term.class)));
         }
         if (!ending.missed().isEmpty()) {
-            column.getChildren()
-                    .add(PanelParts.text(say("Once more"), LessonStyles.QUESTION));
+            column.getChildren().add(PanelParts.text(say("Once more"), LessonStyles.QUESTION));
             for (Missed missed : ending.missed()) {
                 VBox row =
                         new VBox(
@@ -110,8 +109,7 @@ final class EndingPage extends VBox {
             }
         }
         if (!ending.variations().isEmpty()) {
-            column.getChildren()
-                    .add(PanelParts.text(say("Try this"), LessonStyles.QUESTION));
+            column.getChildren().add(PanelParts.text(say("Try this"), LessonStyles.QUESTION));
             for (String variation : ending.variations()) {
                 column.getChildren().add(PanelParts.text(variation, LessonStyles.HINT));
             }

@@ -114,9 +114,7 @@ final class LessonHeader extends HBox {
         Welcome welcome = model.welcomeProperty().get();
         boolean runs = model.phaseProperty().get() == Phase.RUNNING && welcome == null;
         lessons.setText(
-                welcome == null
-                        ? "‹ " + say("Lessons")
-                        : say("All %d lessons", welcome.lessons()));
+                welcome == null ? "‹ " + say("Lessons") : say("All %d lessons", welcome.lessons()));
         // The list is read while the window opens.
         lessons.setVisible(welcome == null || welcome.lessons() > 0);
         title.setText(model.titleProperty().get());
@@ -135,8 +133,7 @@ final class LessonHeader extends HBox {
                         ? ""
                         : say(
                                 "Hint %d of %d",
-                                model.challenge().hintProperty().get() % hints + 1,
-                                hints));
+                                model.challenge().hintProperty().get() % hints + 1, hints));
         startOver.setText(say("Start over"));
         show(hint, hints > 0);
         show(startOver, challenge != null);

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
@@ -89,7 +88,6 @@ final class LessonStrip extends Strip {
         List<@Nullable Object> now =
                 new ArrayList<>(
                         List.of(
-                                
                                 model.glossaryProperty().get(),
                                 model.phaseProperty().get(),
                                 model.narrationProperty().get(),
@@ -167,7 +165,11 @@ final class LessonStrip extends Strip {
         }
         if (turn != null) {
             parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
-            parts.add(line(say("Or press Space, and it is done for you."), LessonStyles.HINT, "or-space"));
+            parts.add(
+                    line(
+                            say("Or press Space, and it is done for you."),
+                            LessonStyles.HINT,
+                            "or-space"));
         } else if (asked != null && asked.waits()) {
             parts.add(glossary.text(asked.text(), LessonStyles.QUESTION, "question-text", linked));
             parts.add(answers(asked));
@@ -196,7 +198,14 @@ final class LessonStrip extends Strip {
                 parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
             }
         }
-        parts.add(line(say("The brokers are Vitrine's own. They speak Kafka's protocol and are compared with Apache Kafka 4.4. Vitrine is not affiliated with the Apache Software Foundation."), LessonStyles.HINT, "own-brokers"));
+        parts.add(
+                line(
+                        say(
+                                "The brokers are Vitrine's own. They speak Kafka's protocol and are"
+                                    + " compared with Apache Kafka 4.4. Vitrine is not affiliated"
+                                    + " with the Apache Software Foundation."),
+                        LessonStyles.HINT,
+                        "own-brokers"));
         return parts;
     }
 
@@ -256,8 +265,7 @@ final class LessonStrip extends Strip {
         if (welcome != null) {
             String way = welcome.isFirst() ? english("Start “%s”") : english("Go on with “%s”");
             main.setText(say(way, welcome.next()));
-            keyHint.setText(
-                    welcome.minutes() == 0 ? "" : say("%d minutes", welcome.minutes()));
+            keyHint.setText(welcome.minutes() == 0 ? "" : say("%d minutes", welcome.minutes()));
             main.setDisable(false);
         } else {
             main.setText(say(words));

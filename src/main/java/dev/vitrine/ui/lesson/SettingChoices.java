@@ -1,7 +1,6 @@
 package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
@@ -32,7 +31,6 @@ final class SettingChoices extends VBox {
     private static final double WIDTH = 250;
     private static final double CARD_GAP = 12;
 
-    private final LessonModel model;
     private final ChallengeModel challenge;
     private final BiConsumer<ChangeableSetting, String> change;
     private final Map<ChangeableSetting, ComboBox<String>> choices = new LinkedHashMap<>();
@@ -43,7 +41,6 @@ final class SettingChoices extends VBox {
     /// @param change gives a setting another value
     SettingChoices(LessonModel model, BiConsumer<ChangeableSetting, String> change) {
         super(CARD_GAP);
-        this.model = model;
         this.challenge = model.challenge();
         this.change = change;
         setId("may-change");
@@ -152,10 +149,7 @@ final class SettingChoices extends VBox {
     /// A value as students read it: of a class only its name.
     private String text(ChangeableSetting setting, String value) {
         if (value.equals(ChangeableSetting.DEFAULT)) {
-            return say(
-                    setting.setting().equals(ChangeableSetting.KEYS)
-                            ? "no keys"
-                            : "default");
+            return say(setting.setting().equals(ChangeableSetting.KEYS) ? "no keys" : "default");
         }
         if (value.equals(Commit.BEFORE_PROCESSING.text())) {
             return say("before processing");

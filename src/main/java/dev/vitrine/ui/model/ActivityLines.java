@@ -2,7 +2,6 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
-
 import dev.vitrine.projection.snapshot.Dates;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
@@ -82,9 +81,7 @@ public final class ActivityLines {
         shown.setPredicate(line ->
                 (!onlyTrouble || isTrouble(line))
                         && (sought.isEmpty()
-                                || say(line.message())
-                                        .toLowerCase(Locale.ROOT)
-                                        .contains(sought)));
+                                || say(line.message()).toLowerCase(Locale.ROOT).contains(sought)));
     }
 
     private static boolean isTrouble(ActivityLine line) {

@@ -1,13 +1,12 @@
 package dev.vitrine.ui.model;
 
-import dev.vitrine.text.Language;
-
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Language;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.IntegerProperty;
@@ -441,7 +440,8 @@ public final class LessonModel {
     }
 
     /// Changes when the texts are to be shown in another language.
-public ObjectProperty<Language> languageProperty() { return language;
+    public ObjectProperty<Language> languageProperty() {
+        return language;
     }
 
     /// The terms in the lesson's language.

@@ -163,9 +163,7 @@ public final class ActivityPanel extends BorderPane {
             }
             setGraphic(row);
             setAccessibleText(
-                    say(
-                            "%s %s, at %s",
-                            story.time(line), say(line.message()), story.date(line)));
+                    say("%s %s, at %s", story.time(line), say(line.message()), story.date(line)));
         }
 
         /// Colour alone must not carry meaning, so each severity has a sign.

@@ -1,10 +1,9 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.text.Language;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
+import dev.vitrine.text.Language;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.Catalogue.Part;
@@ -71,7 +70,6 @@ public final class LessonList extends VBox {
     /// More terms are not listed.
     private static final int WORDS_MAX = 3;
 
-    private final ObservableValue<Language> language;
     private final ObservableValue<@Nullable Catalogue> catalogue;
     private final ObjectProperty<@Nullable Path> chosen;
     private final BiConsumer<Path, Integer> start;
@@ -95,7 +93,6 @@ public final class LessonList extends VBox {
             BiConsumer<Path, Integer> start,
             Files files,
             Words words) {
-        this.language = language;
         this.catalogue = catalogue;
         this.chosen = chosen;
         this.start = start;
@@ -266,8 +263,7 @@ public final class LessonList extends VBox {
             state = say("done");
         } else if (progress.isUnderWay()) {
             state = say("chapter %d of %d", progress.chapter(), progress.chapters());
-            line.getChildren()
-                    .add(small(say("%d of %d", progress.chapter(), progress.chapters())));
+            line.getChildren().add(small(say("%d of %d", progress.chapter(), progress.chapters())));
         } else if (isNext) {
             line.getChildren().add(small(say("next")));
         }

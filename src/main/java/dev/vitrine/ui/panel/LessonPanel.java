@@ -75,7 +75,7 @@ public final class LessonPanel extends VBox {
         this.model = model;
         this.actions = actions;
         this.lessons = lessons;
-        this.question = new QuestionBox(model, actions::answer);
+        this.question = new QuestionBox(actions::answer);
         setId("lesson");
         getStyleClass().addAll(Styles.PANEL, PanelStyles.SEPARATE);
         setMinWidth(WIDTH);
@@ -215,8 +215,7 @@ public final class LessonPanel extends VBox {
         }
         if (!model.checks().isEmpty()) {
             checks.getChildren().setAll(model.checks().stream().map(this::check).toList());
-            column.getChildren()
-                    .addAll(PanelParts.heading(say("This step checks")), checks);
+            column.getChildren().addAll(PanelParts.heading(say("This step checks")), checks);
         }
         String variation = model.variationProperty().get();
         if (!variation.isEmpty()) {

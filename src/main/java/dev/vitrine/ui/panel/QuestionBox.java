@@ -1,10 +1,8 @@
 package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.theme.Styles;
@@ -24,12 +22,9 @@ final class QuestionBox extends VBox {
     /// A valid number.
     private static final String NUMBER = "-?\\d{1,18}";
 
-    private final LessonModel model;
     private final LongConsumer answers;
 
-    /// @param model has the texts in the lesson's language
-    QuestionBox(LessonModel model, LongConsumer answers) {
-        this.model = model;
+    QuestionBox(LongConsumer answers) {
         this.answers = answers;
         getStyleClass().add(Styles.BOX);
         setId("question");
@@ -47,13 +42,16 @@ final class QuestionBox extends VBox {
             }
         }
         if (asked.waits() && asked.choices().stream().anyMatch(each -> each.thing() != null)) {
-            getChildren().add(PanelParts.text(say("Or click the broker in the picture."), Styles.MUTED));
+            getChildren()
+                    .add(PanelParts.text(say("Or click the broker in the picture."), Styles.MUTED));
         }
         if (asked.right() != null) {
             String verdict =
                     asked.given() == null
                             ? english("It was: %s")
-                            : asked.isRight() ? english("Right: %s") : english("Not quite. It was: %s");
+                            : asked.isRight()
+                                    ? english("Right: %s")
+                                    : english("Not quite. It was: %s");
             getChildren().add(PanelParts.text(say(verdict, asked.because()), Styles.MUTED));
         }
     }

@@ -65,8 +65,7 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
             if (!record.key().isEmpty()) {
                 spans.add(new CardPart.Span(record.key(), TextStyle.STRONG, ink));
             }
-            String content =
-                    record.content() == null ? say("deleted") : record.content();
+            String content = record.content() == null ? say("deleted") : record.content();
             if (!content.isEmpty()) {
                 spans.add(new CardPart.Span(content, TextStyle.BODY, ink));
             }
@@ -78,9 +77,7 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
             if (record.again()) {
                 spans.add(
                         new CardPart.Span(
-                                say("read twice"),
-                                TextStyle.SMALL_STRONG,
-                                Ink.WARNING_TEXT));
+                                say("read twice"), TextStyle.SMALL_STRONG, Ink.WARNING_TEXT));
             }
             lines.add(new CardPart.Line(List.copyOf(spans), CardPart.Line.HEIGHT));
         }
@@ -106,9 +103,7 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
         String number = NumberFormats.grouped(read);
         if (isAlone && stored >= read) {
             String all = NumberFormats.grouped(stored);
-            return List.of(
-                    say("has read %s of %s", number, all),
-                    say("%s of %s", number, all));
+            return List.of(say("has read %s of %s", number, all), say("%s of %s", number, all));
         }
         return List.of(say("has read %s", number), number);
     }

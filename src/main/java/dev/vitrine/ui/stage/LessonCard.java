@@ -71,7 +71,7 @@ record LessonCard(
                         DrawnElement.Role.CLIENT,
                         TurnControl.nameOf(client),
                         isHere ? "HERE" : "GONE",
-                        tip(options),
+                        tip(),
                         box,
                         new Subject.OfClient(client)));
         double x = box.x() + PADDING;
@@ -104,7 +104,7 @@ record LessonCard(
     }
 
     /// All that the card says, and the client id, which the card shows with a capital.
-    private String tip(StageOptions options) {
+    private String tip() {
         List<String> lines = new ArrayList<>();
         lines.add(say("client id %s", client));
         asides.stream().findFirst().ifPresent(lines::add);

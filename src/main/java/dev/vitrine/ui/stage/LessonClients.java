@@ -1,7 +1,6 @@
 package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
@@ -163,8 +162,7 @@ final class LessonClients {
 
     /// The word for a client that has ended; none while it runs.
     private List<String> closed(ClientView client) {
-        String word =
-                client.exception().isEmpty() ? english("closed") : english("error");
+        String word = client.exception().isEmpty() ? english("closed") : english("error");
         return client.isHere() ? List.of() : List.of(say(word));
     }
 

@@ -232,8 +232,7 @@ final class ReaderMarks {
     private Mark lastStableOffset(RecordLane lane) {
         TopicPartition id = lane.partition().id();
         long stable = lane.log().lastStableOffset();
-        String text =
-                say("last stable offset: %s", NumberFormats.grouped(stable));
+        String text = say("last stable offset: %s", NumberFormats.grouped(stable));
         return new Mark(
                 "last-stable-offset-" + id,
                 stable,
@@ -253,8 +252,7 @@ final class ReaderMarks {
                         ? say("committed %s", NumberFormats.grouped(reader.committed))
                         : "";
         if (reader.next >= 0) {
-            String next =
-                    say("%s reads next: %s", group, NumberFormats.grouped(reader.next));
+            String next = say("%s reads next: %s", group, NumberFormats.grouped(reader.next));
             String text = committed.isEmpty() ? next : next + " · " + committed;
             marks.add(
                     new Mark(

@@ -376,8 +376,7 @@ final class RecordCells {
         long behind = RecordMeasures.end(lane.partition()) - lane.log().logEndOffset();
         boolean isElsewhere = lane.first() + lane.cells() < RecordMeasures.end(lane.partition());
         if (behind > 0 && isElsewhere) {
-            String text =
-                    say("%s behind", NumberFormats.grouped(behind));
+            String text = say("%s behind", NumberFormats.grouped(behind));
             double x = lane.x(end) + RecordMeasures.GAP;
             if (x + drawing.width(text, TextStyle.SMALL) <= lane.box().right()) {
                 note(lane, "behind", text, say("%s the longest replica", text), x);

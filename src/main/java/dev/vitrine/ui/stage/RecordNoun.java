@@ -31,7 +31,10 @@ final class RecordNoun {
     static String of(String topic, long count) {
         Map<String, String> translations = Texts.language().translations();
         boolean isPlural = topic.length() > 2 && topic.endsWith("s") && !topic.endsWith("ss");
-        String noun = isPlural && (translations.isEmpty() || translations.containsKey(topic)) ? topic : "records";
+        String noun =
+                isPlural && (translations.isEmpty() || translations.containsKey(topic))
+                        ? topic
+                        : "records";
         return say(count == 1 ? noun.substring(0, noun.length() - 1) : noun);
     }
 }

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;

@@ -91,10 +91,8 @@ record RowMeasures(
         }
         double widest =
                 Math.max(
-                        measure.width(
-                                say("leader"), TextStyle.SMALL_STRONG),
-                        measure.width(
-                                say("follower"), TextStyle.SMALL_STRONG));
+                        measure.width(say("leader"), TextStyle.SMALL_STRONG),
+                        measure.width(say("follower"), TextStyle.SMALL_STRONG));
         return Math.ceil(widest) + 2 * WORD_PADDING;
     }
 

@@ -17,8 +17,7 @@ import java.util.Set;
 /// @param turn the actions of the student's turn that are still to be done; their controls pulse
 /// @param holds the faults that hold frames. While time stands still all frames wait, and a lesson
 ///   shows only these
-public record StageOptions(
-        boolean isLesson, Set<Term> terms, List<Action> turn, Links holds) {
+public record StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn, Links holds) {
     /// For exploring freely: all labels.
     public static final StageOptions EXPLORE =
             new StageOptions(false, EnumSet.allOf(Term.class), List.of());

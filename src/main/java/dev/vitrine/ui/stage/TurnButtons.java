@@ -123,24 +123,22 @@ final class TurnButtons {
                                     .collect(Collectors.joining(", ")));
             case Action.Elect(var partition, boolean unclean) ->
                     say(
-                            unclean ? "Elect any leader for %s" : "Elect the preferred leader of %s",
+                            unclean
+                                    ? "Elect any leader for %s"
+                                    : "Elect the preferred leader of %s",
                             partition);
             case Action.SetOffsets(NewOffsets offsets) ->
                     switch (offsets.position()) {
                         case Position.Beginning() ->
                                 say(
                                         "Set %s to the beginning of %s",
-                                        offsets.group(),
-                                        offsets.place());
+                                        offsets.group(), offsets.place());
                         case Position.End() ->
-                                say(
-                                        "Set %s to the end of %s", offsets.group(), offsets.place());
+                                say("Set %s to the end of %s", offsets.group(), offsets.place());
                         case Position.At(long offset) ->
                                 say(
                                         "Set %s to offset %s of %s",
-                                        offsets.group(),
-                                        offset,
-                                        offsets.place());
+                                        offsets.group(), offset, offsets.place());
                     };
             default -> {
                 String text = action.text();

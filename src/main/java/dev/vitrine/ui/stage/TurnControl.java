@@ -1,7 +1,6 @@
 package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.english;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
@@ -40,22 +39,18 @@ record TurnControl(
         return controls;
     }
 
-    private static @Nullable TurnControl of(
-            int index, Action action, Snapshot snapshot) {
+    private static @Nullable TurnControl of(int index, Action action, Snapshot snapshot) {
         return switch (action) {
             case Action.StartProducer(var plan) -> start(index, plan.name(), true, snapshot);
-            case Action.StartConsumer(var plan) ->
-                    start(index, plan.name(), false, snapshot);
+            case Action.StartConsumer(var plan) -> start(index, plan.name(), false, snapshot);
             case Action.StopClient(String client) ->
                     stop(index, client, english("Close"), snapshot);
             case Action.CrashClient(String client) ->
                     stop(index, client, english("Pull the plug"), snapshot);
             case Action.PauseClient(String client) ->
                     stop(index, client, english("Pause"), snapshot);
-            case Action.ResumeClient(String client) ->
-                    on(index, client, say("Continue"), snapshot);
-            case Action.Send send ->
-                    on(index, send.producer(), words(send, snapshot), snapshot);
+            case Action.ResumeClient(String client) -> on(index, client, say("Continue"), snapshot);
+            case Action.Send send -> on(index, send.producer(), words(send, snapshot), snapshot);
             case Action.DeleteKey(String producer, String key) ->
                     on(index, producer, say("Delete %s", key), snapshot);
             case Action.Transact(String producer, TransactionCall call) ->
@@ -84,15 +79,11 @@ record TurnControl(
         if (known != null && known.isHere()) {
             return null;
         }
-        String words =
-                known == null
-                        ? "+ " + say("Start %s", nameOf(client))
-                        : say("Open again");
+        String words = known == null ? "+ " + say("Start %s", nameOf(client)) : say("Open again");
         return new TurnControl(index, client, produces, words, Pulsing.Effect.STARTS);
     }
 
-    private static TurnControl stop(
-            int index, String client, String words, Snapshot snapshot) {
+    private static TurnControl stop(int index, String client, String words, Snapshot snapshot) {
         return new TurnControl(
                 index, client, produces(client, snapshot), say(words), Pulsing.Effect.STOPS);
     }
@@ -115,8 +106,7 @@ record TurnControl(
         String topic = producer == null ? "" : producer.topic();
         return say(
                 "Send %s %s",
-                NumberFormats.grouped(send.records()),
-                RecordNoun.of(topic, send.records()));
+                NumberFormats.grouped(send.records()), RecordNoun.of(topic, send.records()));
     }
 
     /// A client's name as a card shows it: `kitchen` is `Kitchen`.

@@ -56,11 +56,7 @@ final class StillSnapshots {
         this.player = player;
         this.clock = player.run().cluster().clock();
         this.workload = player.run().workload();
-        this.activity =
-                new Activity(
-                        player.run().cluster(),
-                        workload,
-                        player.run().timings());
+        this.activity = new Activity(player.run().cluster(), workload, player.run().timings());
         this.feed = feed;
         feed.add(this::take);
     }

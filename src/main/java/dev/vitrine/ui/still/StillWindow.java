@@ -1,13 +1,12 @@
 package dev.vitrine.ui.still;
 
-import dev.vitrine.text.Texts;
-
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.text.Texts;
 import dev.vitrine.ui.VitrineWindow;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
@@ -43,8 +42,8 @@ final class StillWindow implements AutoCloseable {
         preferences.look(format.theme() == Theme.DARK ? Look.DARK : Look.LIGHT);
         preferences.motion(Motion.REDUCED);
         Texts.use(library.phrases());
-window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
-        
+        window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
+
         model().glossaryProperty().set(library.glossary());
         contents = StillRecords.of(player.run());
         history = player.run().workload().history();

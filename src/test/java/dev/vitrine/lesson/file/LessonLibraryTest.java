@@ -1,12 +1,6 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.text.Texts;
-
 import static dev.vitrine.text.Texts.say;
-
-import org.junit.jupiter.api.extension.ExtendWith;
-
-import dev.vitrine.text.BackToEnglish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -17,10 +11,13 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.text.BackToEnglish;
+import dev.vitrine.text.Texts;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -155,7 +152,7 @@ final class LessonLibraryTest {
     void panelTextsAreInTheLanguageOfTheLibrary() {
         Texts.use(shipped.in("de").phrases());
 
-assertThat(say("Waiting for %s …", "einen neuen Leader"))
+        assertThat(say("Waiting for %s …", "einen neuen Leader"))
                 .isEqualTo("Warten auf einen neuen Leader …");
     }
 
@@ -166,8 +163,7 @@ assertThat(say("Waiting for %s …", "einen neuen Leader"))
 
         Texts.use(new LessonLibrary(folder, "fr").phrases());
 
-assertThat(say("%d of %d", 1, 3))
-                .isEqualTo("3, 1");
+        assertThat(say("%d of %d", 1, 3)).isEqualTo("3, 1");
     }
 
     @Test

@@ -1,12 +1,6 @@
 package dev.vitrine.projection.cause;
 
-import dev.vitrine.text.Texts;
-
 import static dev.vitrine.text.Texts.say;
-
-import org.junit.jupiter.api.extension.ExtendWith;
-
-import dev.vitrine.text.BackToEnglish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,10 +9,12 @@ import dev.vitrine.event.Reason;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.EventsByHand;
 import dev.vitrine.projection.cause.ShortCause.Sentence;
+import dev.vitrine.text.BackToEnglish;
+import dev.vitrine.text.Texts;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-import java.nio.file.Path;
 import java.util.List;
 
 /// What a student reads after something happened: one sentence with the cause.
@@ -246,7 +242,8 @@ final class ShortCauseTest extends EventsByHand {
         Texts.use(LessonLibrary.shipped("de").phrases());
         partition(List.of(2, 3), 2, 1, new Reason.BrokerFenced(1));
         fence(1);
-        assertThat(ShortCause.of(projector.snapshot())).map(found -> say(found.text()))
+        assertThat(ShortCause.of(projector.snapshot()))
+                .map(found -> say(found.text()))
                 .contains(
                         "Broker 1 hat sich 0.9 s lang nicht gemeldet, deshalb ist jetzt Broker 2"
                                 + " der Leader von orders-0.");

@@ -1,10 +1,9 @@
 package dev.vitrine.ui.gallery;
 
-import dev.vitrine.text.Language;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Drawing;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /// Views reuse a drawing while nothing changes. A new language is a change, too.

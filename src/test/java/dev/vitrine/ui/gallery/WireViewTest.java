@@ -1,12 +1,11 @@
 package dev.vitrine.ui.gallery;
 
-import dev.vitrine.text.Language;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingSource.Gesture;

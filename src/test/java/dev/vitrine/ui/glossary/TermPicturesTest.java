@@ -1,16 +1,12 @@
 package dev.vitrine.ui.glossary;
 
-import dev.vitrine.text.Texts;
-
-import org.junit.jupiter.api.extension.ExtendWith;
-
-import dev.vitrine.text.BackToEnglish;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.text.BackToEnglish;
+import dev.vitrine.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.Golden;
 import dev.vitrine.ui.PictureRecorder;
@@ -27,6 +23,7 @@ import javafx.scene.Scene;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -95,15 +92,9 @@ final class TermPicturesTest {
     void pictureShowsWhatTheTermMeans(Term term) {
         TermPicture picture = TermPicture.of(term);
         for (String language : SHIPPED.languages()) {
-Texts.use(SHIPPED.in(language).phrases());
-PictureView view =
-                    Fx.on(() ->
-                            new PictureView(
-                                    picture,
-                                    PictureRecorder.in(RUNS),
-                                    
-                                    Theme.LIGHT,
-                                    1));
+            Texts.use(SHIPPED.in(language).phrases());
+            PictureView view =
+                    Fx.on(() -> new PictureView(picture, PictureRecorder.in(RUNS), Theme.LIGHT, 1));
 
             assertThat(view.shown())
                     .extracting(DrawnElement::id)

@@ -1,10 +1,9 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.text.Language;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Term;
+import dev.vitrine.text.Language;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;

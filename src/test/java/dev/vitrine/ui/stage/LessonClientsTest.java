@@ -1,11 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.text.Texts;
-
-import org.junit.jupiter.api.extension.ExtendWith;
-
-import dev.vitrine.text.BackToEnglish;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Action;
@@ -14,6 +8,8 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.text.BackToEnglish;
+import dev.vitrine.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
@@ -24,6 +20,7 @@ import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.workload.ConsumerPlan;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +32,7 @@ import java.util.List;
 import java.util.Set;
 
 /// What the cards of a lesson's clients say, and what the student can press there.
+@ExtendWith(BackToEnglish.class)
 class LessonClientsTest {
     private static final double WIDTH = 1_080;
     private static final double HEIGHT = 470;
@@ -211,12 +209,8 @@ class LessonClientsTest {
         Exhibit exhibit = Stages.exhibit(name);
         StageLayout stage = stage(exhibit);
         StageOptions english = stage.options();
-Texts.use(LessonLibrary.shipped("de").phrases());
-        stage.setOptions(
-                new StageOptions(
-                        true,
-                        english.terms(),
-                        english.turn()));
+        Texts.use(LessonLibrary.shipped("de").phrases());
+        stage.setOptions(new StageOptions(true, english.terms(), english.turn()));
         Drawing drawing = Stages.draw(stage, exhibit, WIDTH, HEIGHT, null);
         for (DrawnElement card : Stages.elements(drawing, DrawnElement.Role.CLIENT)) {
             assertThat(texts(drawing, card.id())).noneMatch(text -> text.contains("…"));

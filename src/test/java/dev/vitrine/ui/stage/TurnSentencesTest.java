@@ -1,11 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.text.Texts;
-
-import org.junit.jupiter.api.extension.ExtendWith;
-
-import dev.vitrine.text.BackToEnglish;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -16,7 +10,10 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.Projector;
+import dev.vitrine.text.BackToEnglish;
+import dev.vitrine.text.Texts;
 
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -43,8 +40,8 @@ final class TurnSentencesTest {
     @MethodSource("languages")
     void sentenceNamesTheButtonsOfItsTurn(String language) {
         LessonLibrary library = LESSONS.in(language);
-Texts.use(library.phrases());
-List<String> wrong = new ArrayList<>();
+        Texts.use(library.phrases());
+        List<String> wrong = new ArrayList<>();
         int turns = 0;
         for (Path file : library.files()) {
             Lesson lesson = library.open(file);
@@ -78,7 +75,7 @@ List<String> wrong = new ArrayList<>();
     }
 
     /// Runs the actions, and collects the words on their buttons. Those of brokers have only signs.
-    private static Set<String> buttons(Step step,  Projector clients) {
+    private static Set<String> buttons(Step step, Projector clients) {
         Set<String> words = new TreeSet<>();
         for (Action action : step.actions()) {
             StageOptions turn = new StageOptions(true, Set.of(), List.of(action));

@@ -111,12 +111,7 @@ public final class ChecksView implements View {
         String count = count(canvas, result);
         double countWidth = Math.min(COUNT, canvas.drawing.width(count, TextStyle.SMALL));
         canvas.text(
-                x,
-                y,
-                right - countWidth - 16 - x,
-                say(result.says()),
-                TextStyle.BODY,
-                Ink.MUTED);
+                x, y, right - countWidth - 16 - x, say(result.says()), TextStyle.BODY, Ink.MUTED);
         canvas.drawing.labelRight(
                 right,
                 y,
@@ -129,13 +124,7 @@ public final class ChecksView implements View {
                 DrawnElement.Role.NOTE,
                 say(result.title()),
                 result.holds() ? result.checked() == 0 ? "NOT_CHECKED" : "HOLDS" : "VIOLATED",
-                say(result.title())
-                        + ": "
-                        + state
-                        + "\n"
-                        + say(result.says())
-                        + "\n"
-                        + count,
+                say(result.title()) + ": " + state + "\n" + say(result.says()) + "\n" + count,
                 new Box(
                         TextCanvas.MARGIN - 4,
                         y - ROW / 2 + 1,
@@ -167,8 +156,7 @@ public final class ChecksView implements View {
     private static Line line(TextCanvas canvas, Exempt exempt) {
         String since =
                 say("for %s", NumberFormats.duration(canvas.input.nowMs() - exempt.sinceMs()));
-        return new Line(
-                "exempt-", "NOT_CHECKED", say(exempt.message()), since, exempt.about());
+        return new Line("exempt-", "NOT_CHECKED", say(exempt.message()), since, exempt.about());
     }
 
     private static void draw(

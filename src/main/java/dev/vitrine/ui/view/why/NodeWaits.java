@@ -116,9 +116,7 @@ final class NodeWaits {
         return change != null
                 ? new Wait.Change(change)
                 : Wait.State.of(
-                        Texts.say(FaultText.in(snapshot).of(fault.fault())),
-                        CLUSTER,
-                        List.of());
+                        Texts.say(FaultText.in(snapshot).of(fault.fault())), CLUSTER, List.of());
     }
 
     /// Why the controllers can decide nothing.

@@ -1,10 +1,9 @@
 package dev.vitrine.ui.view.groups;
 
-import dev.vitrine.text.Language;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Drawing;
