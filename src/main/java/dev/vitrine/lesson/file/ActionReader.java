@@ -14,13 +14,11 @@ import dev.vitrine.lesson.expression.ExpressionReader;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
-import dev.vitrine.lesson.json.SpellingSuggestion;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
-import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
@@ -29,7 +27,6 @@ import dev.vitrine.workload.WorkloadException;
 
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +40,6 @@ import java.util.stream.Stream;
 
 /// Reads the actions of steps, and the topics and clients that they create.
 public final class ActionReader {
-    private static final List<String> COMMITS =
-            Stream.of(Commit.values()).map(Commit::text).toList();
     private static final Pattern NOT_IN_TOPIC = Pattern.compile("[^A-Za-z0-9._-]\\p{M}*");
     private static final int TOPIC_CHARS_MAX = 249;
 
@@ -52,82 +47,65 @@ public final class ActionReader {
     private static final long SEND_BYTES_MAX = 4_000_000_000L;
 
     private final String source;
+    private final SymbolTable symbols;
 
     /// The size of the records of each producer that was read.
     private final Map<String, Integer> recordBytes = new TreeMap<>();
 
-    public ActionReader(String source) {
+    /// @param symbols the names that exist; gets those that the actions create
+    ActionReader(String source, SymbolTable symbols) {
         this.source = source;
+        this.symbols = symbols;
+    }
+
+    /// Reads an action that is not part of a lesson.
+    public static Action read(String source, Json json, SymbolTable symbols) {
+        return new ActionReader(source, symbols)
+                .action(SchemaFields.of(source, ObjectSchema.ACTION, json));
     }
 
     /// Collects the brokers, topics, clients and groups that steps create, so that facts for a
     /// whole chapter can name them.
-    void collectNames(Json chapters, SymbolTable symbols) {
-        for (Json chapter : SchemaFields.list(source, chapters, 1, ObjectSchema.CHAPTERS_MAX)) {
-            Json steps = chapter instanceof Json.Obj object ? valueOf(object, "steps") : null;
-            if (steps instanceof Json.Arr(Json.At _, List<Json> all)) {
-                collectNamesOfSteps(all, symbols);
-            }
-        }
-    }
-
-    /// Collects the names that the steps of a chapter or a test create.
-    void collectNamesOfSteps(List<Json> steps, SymbolTable symbols) {
+    void collectNames(List<Json> steps) {
         for (Json step : steps) {
-            Json act = step instanceof Json.Obj object ? valueOf(object, "act") : null;
-            if (act instanceof Json.Arr actions) {
-                actions.items().forEach(action -> collectNamesOf(action, symbols));
+            for (Json action : step.itemsOf("act")) {
+                if (action instanceof Json.Obj object) {
+                    object.fields().forEach((kind, field) -> collectNames(kind, field.value()));
+                }
             }
         }
     }
 
-    private void collectNamesOf(Json action, SymbolTable symbols) {
-        if (!(action instanceof Json.Obj object)) {
-            return;
+    private void collectNames(String kind, Json json) {
+        switch (kind) {
+            case "createTopic" -> topic(SchemaFields.of(source, ObjectSchema.TOPIC, json));
+            case "createPartitions" ->
+                    partitions(SchemaFields.of(source, ObjectSchema.PARTITIONS, json));
+            case "startProducer" -> producer(SchemaFields.of(source, ObjectSchema.PRODUCER, json));
+            case "startConsumer" -> consumer(SchemaFields.of(source, ObjectSchema.CONSUMER, json));
+            case "addBroker" -> symbols.addBroker();
+            default -> {}
         }
-        object.fields()
-                .forEach((kind, field) -> {
-                    switch (kind) {
-                        case "createTopic" -> topic(field.value(), symbols);
-                        case "createPartitions" -> partitions(field.value(), symbols);
-                        case "startProducer" -> producer(field.value(), symbols);
-                        case "startConsumer" -> consumer(field.value(), symbols);
-                        case "addBroker" -> symbols.addBroker();
-                        default -> {}
-                    }
-                });
-    }
-
-    private static @Nullable Json valueOf(Json.Obj object, String name) {
-        Json.Field field = object.fields().get(name);
-        return field == null ? null : field.value();
     }
 
     // ---- topics and clients --------------------------------------------------------------------
 
-    TopicPlan topic(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.TOPIC, json);
+    TopicPlan topic(SchemaFields fields) {
         String name = topicName(fields, "name");
-        List<List<Integer>> replicas = replicas(fields, symbols);
+        List<List<Integer>> replicas = replicas(fields);
         if (!replicas.isEmpty() && (fields.has("partitions") || fields.has("replicationFactor"))) {
             throw fields.wrong(
                     "replicas",
                     "use either replicas, or partitions and replicationFactor, not both");
         }
-        int partitions = replicas.isEmpty() ? fields.integer("partitions", 1) : replicas.size();
+        int partitions = replicas.isEmpty() ? fields.integer("partitions") : replicas.size();
         int factor =
-                replicas.isEmpty()
-                        ? fields.integer(
-                                "replicationFactor",
-                                Math.min(3, symbols.brokers()),
-                                symbols.brokers())
-                        : replicas.getFirst().size();
-        Map<String, String> settings = fields.settings("settings", TopicSettings.ALL.keySet());
-        try {
-            Settings.ofTopic(settings, Settings.ofBroker(Map.of()));
-        } catch (IllegalArgumentException e) {
-            throw fields.wrong("settings", String.valueOf(e.getMessage()));
+                replicas.isEmpty() ? Math.min(3, symbols.brokers()) : replicas.getFirst().size();
+        if (fields.has("replicationFactor")) {
+            factor = fields.integerUpTo("replicationFactor", symbols.brokers());
         }
+        Map<String, String> settings = fields.settings(TopicSettings.ALL.keySet());
+        fields.check("settings", () -> check(new Owner.Topic(name), settings));
         symbols.partitions().put(name, partitions);
         return new TopicPlan(name, partitions, factor, replicas, settings);
     }
@@ -153,46 +131,52 @@ public final class ActionReader {
     }
 
     /// `[[1, 2], [2, 3]]`: two partitions on two brokers each.
-    private List<List<Integer>> replicas(SchemaFields fields, SymbolTable symbols) {
+    private List<List<Integer>> replicas(SchemaFields fields) {
         List<List<Integer>> all = new ArrayList<>();
         for (Json each : fields.list("replicas")) {
-            List<Integer> brokers = new ArrayList<>();
-            for (Json broker : SchemaFields.list(source, each, 1, symbols.brokers())) {
-                brokers.add(SchemaFields.integer(source, broker, 1, symbols.lastNode()));
-            }
+            List<Integer> brokers = nodes(fields, fields.list(each, 1, symbols.brokers()));
             if (new TreeSet<>(brokers).size() < brokers.size()
                     || (!all.isEmpty() && all.getFirst().size() != brokers.size())) {
-                throw new LessonFileException(
-                        source,
+                throw fields.wrong(
                         each.at(),
                         "all partitions must have the same number of replicas, each on a different"
                                 + " broker");
             }
-            all.add(List.copyOf(brokers));
+            all.add(brokers);
         }
         return List.copyOf(all);
     }
 
-    Action.StartProducer producer(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.PRODUCER, json);
-        if (fields.truth("unknownTopic", false)) {
+    private List<Integer> nodes(SchemaFields fields, List<Json> ids) {
+        return ids.stream().map(id -> fields.integer(id, 1, symbols.lastNode())).toList();
+    }
+
+    /// The name of a topic that exists; empty if the field is missing.
+    private String existingTopic(SchemaFields fields, String field) {
+        return fields.existingName(field, "topic", symbols.partitions().keySet());
+    }
+
+    Action.StartProducer producer(SchemaFields fields) {
+        if (fields.isTrue("unknownTopic")) {
             symbols.partitions().putIfAbsent(topicName(fields, "topic"), 1);
         }
-        String topic = fields.existingName("topic", "topic", symbols.partitions().keySet());
+        String topic = existingTopic(fields, "topic");
         int partitions = symbols.partitions().getOrDefault(topic, 1);
-        String acks = fields.oneOf("acks", "all");
+        String acks = fields.text("acks");
         try {
             ProducerPlan plan =
                     new ProducerPlan(
                             fields.text("name"),
                             topic,
-                            fields.integer("partition", -1, partitions - 1),
+                            fields.integerUpTo("partition", partitions - 1),
                             acks,
-                            fields.truth("idempotence", acks.equals("all")),
+                            fields.has("idempotence")
+                                    ? fields.isTrue("idempotence")
+                                    : acks.equals("all"),
                             keys(fields),
                             fields.texts("values"),
-                            fields.integer("recordBytes", 0),
-                            fields.number("recordsPerSecond", 0),
+                            fields.integer("recordBytes"),
+                            fields.number("recordsPerSecond"),
                             producerSettings(fields));
             plan.checkSettings();
             recordBytes.put(plan.name(), plan.recordBytes());
@@ -203,13 +187,12 @@ public final class ActionReader {
             }
             return new Action.StartProducer(plan);
         } catch (WorkloadException e) {
-            throw new LessonFileException(source, fields.at(), String.valueOf(e.getMessage()));
+            throw fields.wrong(String.valueOf(e.getMessage()));
         }
     }
 
     private static Map<String, String> producerSettings(SchemaFields fields) {
-        Map<String, String> settings =
-                new TreeMap<>(fields.settings("settings", ProducerConfig.configNames()));
+        Map<String, String> settings = new TreeMap<>(fields.settings(ProducerConfig.configNames()));
         if (fields.has("transactionalId")) {
             String id = fields.text("transactionalId");
             String other = settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
@@ -232,30 +215,23 @@ public final class ActionReader {
         return fields.has("key") ? List.of(fields.text("key")) : List.of();
     }
 
-    Action.StartConsumer consumer(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.CONSUMER, json);
+    Action.StartConsumer consumer(SchemaFields fields) {
         List<String> topics = fields.texts("topics");
         for (String topic : topics) {
-            if (!symbols.partitions().containsKey(topic)) {
-                throw fields.wrong(
-                        "topics",
-                        "there is no topic \""
-                                + topic
-                                + "\""
-                                + SpellingSuggestion.hint(topic, symbols.partitions().keySet()));
-            }
+            fields.checkExists(
+                    fields.required("topics").at(), "topic", topic, symbols.partitions().keySet());
         }
         try {
             ConsumerPlan plan =
                     ConsumerPlan.of(
                                     fields.text("name"),
-                                    fields.text("group", ""),
+                                    fields.text("group"),
                                     topics,
-                                    fields.settings("settings", ConsumerConfig.configNames()))
-                            .with(commit(fields), fields.integer("processingMs", 0))
-                            .withStuckAfter(fields.integer("stuckAfter", ConsumerPlan.NEVER_STUCK))
-                            .withFailures(failures(fields, symbols))
-                            .withOutput(output(fields, symbols));
+                                    fields.settings(ConsumerConfig.configNames()))
+                            .with(commit(fields), fields.integer("processingMs"))
+                            .withStuckAfter(fields.integer("stuckAfter"))
+                            .withFailures(failures(fields))
+                            .withOutput(output(fields));
             plan.checkSettings();
             symbols.consumers().add(plan.name());
             if (!plan.failures().deadLetterTopic().isEmpty()) {
@@ -272,39 +248,34 @@ public final class ActionReader {
             }
             return new Action.StartConsumer(plan);
         } catch (WorkloadException e) {
-            throw new LessonFileException(source, fields.at(), String.valueOf(e.getMessage()));
+            throw fields.wrong(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Failures failures(SchemaFields fields, SymbolTable symbols) {
+    private Failures failures(SchemaFields fields) {
         return new Failures(
-                fields.text("failsOn", ""),
-                fields.truth("skipsFailures", false),
-                fields.has("deadLetterTopic")
-                        ? fields.existingName(
-                                "deadLetterTopic", "topic", symbols.partitions().keySet())
-                        : "");
+                fields.text("failsOn"),
+                fields.isTrue("skipsFailures"),
+                existingTopic(fields, "deadLetterTopic"));
     }
 
-    private static Output output(SchemaFields fields, SymbolTable symbols) {
-        String topic =
-                fields.has("writesTo")
-                        ? fields.existingName("writesTo", "topic", symbols.partitions().keySet())
-                        : "";
-        return new Output(topic, fields.text("transactionalId", ""));
+    private Output output(SchemaFields fields) {
+        return new Output(existingTopic(fields, "writesTo"), fields.text("transactionalId"));
     }
 
-    @SuppressWarnings("EnumOrdinal") // COMMITS has the order of the constants.
     private static Commit commit(SchemaFields fields) {
-        String words = fields.oneOf("commit", Commit.AUTO.text());
-        return Commit.values()[COMMITS.indexOf(words)];
+        String words = fields.text("commit");
+        return Stream.of(Commit.values())
+                .filter(each -> each.text().equals(words))
+                .findAny()
+                .orElseThrow();
     }
 
-    /// Reads an action.
-    public Action read(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.ACTION, json);
-        Action action = read(fields, symbols);
-        if (!fields.truth("unawaited", false)) {
+    // ---- actions -------------------------------------------------------------------------------
+
+    Action action(SchemaFields fields) {
+        Action action = chosenAction(fields);
+        if (!fields.isTrue("unawaited")) {
             return action;
         }
         if (action instanceof Action.Administrative asked) {
@@ -316,39 +287,36 @@ public final class ActionReader {
                         + " reassign");
     }
 
-    private Action read(SchemaFields fields, SymbolTable symbols) {
+    private Action chosenAction(SchemaFields fields) {
         String kind = fields.chosen();
-        Json value = fields.required(kind);
         return switch (kind) {
-            case "createTopic" -> new Action.CreateTopic(topic(value, symbols));
-            case "createPartitions" -> partitions(value, symbols);
-            case "deleteTopic" ->
-                    new Action.DeleteTopic(
-                            fields.existingName(kind, "topic", symbols.partitions().keySet()));
-            case "startProducer" -> producer(value, symbols);
-            case "startConsumer" -> consumer(value, symbols);
-            case "stopClient" -> new Action.StopClient(client(fields, kind, symbols));
-            case "crashClient" -> new Action.CrashClient(client(fields, kind, symbols));
-            case "pauseClient" -> new Action.PauseClient(client(fields, kind, symbols));
-            case "resumeClient" -> new Action.ResumeClient(client(fields, kind, symbols));
-            case "send" -> send(value, symbols);
+            case "createTopic" -> new Action.CreateTopic(topic(fields.part(kind)));
+            case "createPartitions" -> partitions(fields.part(kind));
+            case "deleteTopic" -> new Action.DeleteTopic(existingTopic(fields, kind));
+            case "startProducer" -> producer(fields.part(kind));
+            case "startConsumer" -> consumer(fields.part(kind));
+            case "stopClient" -> new Action.StopClient(client(fields, kind));
+            case "crashClient" -> new Action.CrashClient(client(fields, kind));
+            case "pauseClient" -> new Action.PauseClient(client(fields, kind));
+            case "resumeClient" -> new Action.ResumeClient(client(fields, kind));
+            case "send" -> send(fields.part(kind));
             case "deleteKey" -> {
-                SchemaFields delete = SchemaFields.of(source, ObjectSchema.DELETE_KEY, value);
+                SchemaFields delete = fields.part(kind);
                 yield new Action.DeleteKey(
                         delete.existingName("producer", "producer", symbols.producers()),
                         delete.existingName("key", "key", symbols.keys()));
             }
-            case "beginTransaction" -> transact(fields, TransactionCall.BEGIN, symbols);
-            case "commitTransaction" -> transact(fields, TransactionCall.COMMIT, symbols);
-            case "abortTransaction" -> transact(fields, TransactionCall.ABORT, symbols);
+            case "beginTransaction" -> transact(fields, TransactionCall.BEGIN);
+            case "commitTransaction" -> transact(fields, TransactionCall.COMMIT);
+            case "abortTransaction" -> transact(fields, TransactionCall.ABORT);
             case "addBroker" -> {
-                SchemaFields.of(source, ObjectSchema.NEW_BROKER, value);
+                fields.part(kind); // Checks that it is an empty object.
                 yield new Action.AddBroker();
             }
-            case "configure" -> configure(value, symbols);
-            case "reassign" -> reassign(value, symbols);
-            case "elect" -> elect(value, symbols);
-            case "setOffsets" -> offsets(value, symbols);
+            case "configure" -> configure(fields.part(kind));
+            case "reassign" -> reassign(fields.part(kind));
+            case "elect" -> elect(fields.part(kind));
+            case "setOffsets" -> offsets(fields.part(kind));
             case "time" -> time(fields.string(kind));
             case "fault" ->
                     new Action.Break(FaultTemplate.read(source, fields.string(kind), symbols));
@@ -356,76 +324,65 @@ public final class ActionReader {
         };
     }
 
-    private static Action transact(SchemaFields fields, TransactionCall call, SymbolTable symbols) {
+    private Action transact(SchemaFields fields, TransactionCall call) {
         return new Action.Transact(
                 fields.existingName(call.method(), "producer", symbols.producers()), call);
     }
 
-    private static String client(SchemaFields fields, String name, SymbolTable symbols) {
+    private String client(SchemaFields fields, String name) {
         return fields.existingName(name, "client", symbols.clients());
     }
 
     /// From here on the lesson can name the new partitions.
-    private Action partitions(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.PARTITIONS, json);
-        String topic = fields.existingName("topic", "topic", symbols.partitions().keySet());
-        int partitions = fields.integer("partitions", 0);
+    private Action partitions(SchemaFields fields) {
+        String topic = existingTopic(fields, "topic");
+        int partitions = fields.integer("partitions");
         symbols.partitions().merge(topic, partitions, Math::max);
-        return new Action.CreatePartitions(topic, partitions, replicas(fields, symbols));
+        return new Action.CreatePartitions(topic, partitions, replicas(fields));
     }
 
-    private Action reassign(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.REASSIGN, json);
-        return new Action.Reassign(
-                partition(fields, symbols), fields.integers("replicas", symbols.lastNode()));
+    private Action reassign(SchemaFields fields) {
+        return new Action.Reassign(partition(fields), nodes(fields, fields.list("replicas")));
     }
 
-    private Action elect(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.ELECT, json);
-        return new Action.Elect(partition(fields, symbols), fields.truth("unclean", false));
+    private Action elect(SchemaFields fields) {
+        return new Action.Elect(partition(fields), fields.isTrue("unclean"));
     }
 
-    private Action offsets(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.OFFSETS, json);
+    private Action offsets(SchemaFields fields) {
         String group = fields.text("group");
         symbols.groups().add(group);
         if (fields.has("to") == fields.has("offset")) {
-            throw new LessonFileException(
-                    source, fields.at(), "say either to or offset: \"to\": \"beginning\"");
+            throw fields.wrong("say either to or offset: \"to\": \"beginning\"");
         }
         Position position =
                 fields.has("offset")
-                        ? new Position.At(fields.integer("offset", 0))
-                        : fields.oneOf("to", "").equals("end")
+                        ? new Position.At(fields.integer("offset"))
+                        : fields.text("to").equals("end")
                                 ? new Position.End()
                                 : new Position.Beginning();
         if (fields.chosen().equals("topic")) {
-            String topic = fields.existingName("topic", "topic", symbols.partitions().keySet());
+            String topic = existingTopic(fields, "topic");
             return new Action.SetOffsets(
                     new NewOffsets(group, topic, NewOffsets.ALL_PARTITIONS, position));
         }
-        TopicPartition id = partition(fields, symbols);
+        TopicPartition id = partition(fields);
         return new Action.SetOffsets(new NewOffsets(group, id.topic(), id.partition(), position));
     }
 
-    private TopicPartition partition(SchemaFields fields, SymbolTable symbols) {
+    private TopicPartition partition(SchemaFields fields) {
         return ExpressionReader.partition(source, fields.string("partition"), symbols);
     }
 
-    private Action send(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.SEND, json);
-        String value = fields.text("value", "");
-        try {
-            ProducerPlan.checkContent(value);
-        } catch (WorkloadException e) {
-            throw fields.wrong("value", String.valueOf(e.getMessage()));
-        }
-        String key = fields.text("key", "");
+    private Action send(SchemaFields fields) {
+        String value = fields.text("value");
+        fields.check("value", () -> ProducerPlan.checkContent(value));
+        String key = fields.text("key");
         if (!key.isEmpty()) {
             symbols.keys().add(key);
         }
         String producer = fields.existingName("producer", "producer", symbols.producers());
-        int records = fields.integer("records", 1);
+        int records = fields.integer("records");
         long bytes = recordBytes.getOrDefault(producer, 0);
         if (records * bytes > SEND_BYTES_MAX) {
             throw fields.wrong(
@@ -433,40 +390,27 @@ public final class ActionReader {
                     "%d records of %d bytes are more than the %d GB that can be sent at once"
                             .formatted(records, bytes, SEND_BYTES_MAX / 1_000_000_000));
         }
-        return new Action.Send(
-                producer,
-                records,
-                fields.integer("partition", LessonProducer.AS_PLANNED),
-                key,
-                value);
+        return new Action.Send(producer, records, fields.integer("partition"), key, value);
     }
 
-    private Action configure(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.CONFIGURE, json);
+    private Action configure(SchemaFields fields) {
         Owner owner =
                 switch (fields.chosen()) {
-                    case "topic" ->
-                            new Owner.Topic(
-                                    fields.existingName(
-                                            "topic", "topic", symbols.partitions().keySet()));
+                    case "topic" -> new Owner.Topic(existingTopic(fields, "topic"));
                     case "broker" ->
-                            new Owner.Broker(fields.integer("broker", 1, symbols.lastNode()));
+                            new Owner.Broker(fields.integerUpTo("broker", symbols.lastNode()));
                     case "group" -> new Owner.Group(fields.text("group"));
                     default -> {
-                        if (!fields.truth("allBrokers", true)) {
+                        if (!fields.isTrue("allBrokers")) {
                             throw fields.wrong("allBrokers", "allBrokers must be true or left out");
                         }
                         yield new Owner.AllBrokers();
                     }
                 };
-        String setting = fields.setting("setting", settings(owner));
-        String value = fields.has("value") ? fields.scalar("value") : null;
+        String setting = fields.setting(settings(owner));
+        String value = fields.has("value") ? fields.text("value") : null;
         if (value != null) {
-            try {
-                check(owner, Map.of(setting, value));
-            } catch (IllegalArgumentException e) {
-                throw fields.wrong("setting", String.valueOf(e.getMessage()));
-            }
+            fields.check("setting", () -> check(owner, Map.of(setting, value)));
         }
         return new Action.Configure(owner, setting, value);
     }

@@ -1,16 +1,10 @@
 package dev.vitrine.lesson.file;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import dev.vitrine.lesson.file.ObjectSchema.Kind;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -38,7 +32,7 @@ public record AnswerSheet(String name, List<Entry> answers) {
                     ObjectSchema.required("answer", new Kind.Text(), "What the student said."),
                     ObjectSchema.field(
                             "choice",
-                            new Kind.Whole(1, Integer.MAX_VALUE),
+                            new Kind.Whole(1, Integer.MAX_VALUE).orElse(Entry.NO_CHOICE),
                             "The number of the chosen answer or broker, the same in all"
                                     + " languages."),
                     ObjectSchema.required("right", new Kind.Bool(), "Whether that was right."));
@@ -52,9 +46,6 @@ public record AnswerSheet(String name, List<Entry> answers) {
                             "answers",
                             new Kind.Items(new Kind.Part(ANSWER), 0, ANSWERS_MAX),
                             "The answers."));
-
-    private static final ObjectMapper MAPPER =
-            new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     public AnswerSheet {
         answers = List.copyOf(answers);
@@ -107,43 +98,33 @@ public record AnswerSheet(String name, List<Entry> answers) {
     /// @throws LessonFileException if the text has a mistake
     public static AnswerSheet read(String source, String text) {
         SchemaFields sheet = SchemaFields.of(source, SHEET, Json.parse(source, text));
-        List<Entry> answers = new ArrayList<>();
-        for (Json each : sheet.list("answers")) {
-            SchemaFields answer = SchemaFields.of(source, ANSWER, each);
-            answers.add(
-                    new Entry(
-                            answer.text("lesson"),
-                            answer.text("step"),
-                            answer.text("question"),
-                            answer.text("answer"),
-                            answer.integer("choice", Entry.NO_CHOICE),
-                            answer.truth("right", false)));
-        }
-        return new AnswerSheet(sheet.text("name", ""), answers);
+        List<Entry> answers = sheet.parts("answers", AnswerSheet::read);
+        return new AnswerSheet(sheet.text("name"), answers);
+    }
+
+    private static Entry read(SchemaFields fields) {
+        return new Entry(
+                fields.text("lesson"),
+                fields.text("step"),
+                fields.text("question"),
+                fields.text("answer"),
+                fields.integer("choice"),
+                fields.isTrue("right"));
     }
 
     public String write() {
-        ObjectNode json = MAPPER.createObjectNode();
-        if (!name.isBlank()) {
-            json.put("name", name);
-        }
-        var all = json.putArray("answers");
-        for (Entry each : answers) {
-            ObjectNode answer =
-                    all.addObject()
-                            .put("lesson", each.lesson)
-                            .put("step", each.step)
-                            .put("question", each.question)
-                            .put("answer", each.answer);
-            if (each.hasChoice()) {
-                answer.put("choice", each.choice);
-            }
-            answer.put("right", each.isRight);
-        }
-        try {
-            return MAPPER.writeValueAsString(json) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of JSON can be written", e);
-        }
+        FieldWriter json = new FieldWriter(SHEET);
+        json.put("name", name.isBlank() ? "" : name);
+        json.parts("answers", answers, AnswerSheet::write);
+        return json.text();
+    }
+
+    private static void write(FieldWriter json, Entry entry) {
+        json.put("lesson", entry.lesson);
+        json.put("step", entry.step);
+        json.put("question", entry.question);
+        json.put("answer", entry.answer);
+        json.put("choice", entry.choice);
+        json.put("right", entry.isRight);
     }
 }

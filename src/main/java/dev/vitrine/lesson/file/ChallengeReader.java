@@ -13,8 +13,6 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.expression.Value;
-import dev.vitrine.lesson.json.Json;
-import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
@@ -29,69 +27,60 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
 /// Reads what a challenge has in place of chapters.
 final class ChallengeReader {
     private final String source;
-    private final ActionReader actions;
-    private final StepReader steps;
+    private final SymbolTable symbols;
+    private final Topology topology;
 
-    ChallengeReader(String source, ActionReader actions, StepReader steps) {
+    /// The settings that were read, by their keys.
+    private final Map<String, ChangeableSetting> mayChange = new LinkedHashMap<>();
+
+    ChallengeReader(String source, SymbolTable symbols, Topology topology) {
         this.source = source;
-        this.actions = actions;
-        this.steps = steps;
+        this.symbols = symbols;
+        this.topology = topology;
     }
 
-    Challenge challenge(Json json, Topology topology, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.CHALLENGE, json);
-        Map<String, ChangeableSetting> mayChange = new LinkedHashMap<>();
-        for (Json each : fields.list("mayChange")) {
-            ChangeableSetting read = setting(each, topology, symbols);
-            if (mayChange.put(read.key(), read) != null) {
-                throw new LessonFileException(
-                        source, each.at(), "\"" + read.key() + "\" is in the list twice");
-            }
-        }
+    Challenge challenge(SchemaFields fields) {
         return new Challenge(
-                List.copyOf(mayChange.values()),
+                fields.parts("mayChange", this::setting),
                 fields.texts("hints"),
-                solution(fields, mayChange, topology),
-                fields.text("success", ""));
+                fields.has("solution") ? solution(fields) : Map.of(),
+                fields.text("success"));
     }
 
     // ---- what may be changed -------------------------------------------------------------------
 
-    private ChangeableSetting setting(Json json, Topology topology, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.CHANGEABLE, json);
+    private ChangeableSetting setting(SchemaFields fields) {
         String kind = fields.chosen();
         Owner owner = Owner.valueOf(kind.toUpperCase(Locale.ROOT));
-        String name = fields.existingName(kind, kind, names(owner, topology, symbols));
+        String name = fields.existingName(kind, kind, names(owner));
         String setting = fields.text("setting");
         Collection<String> known = settings(owner);
         if (!known.contains(setting)) {
+            String hint =
+                    known.size() == 1
+                            ? "; it has " + known.iterator().next()
+                            : SpellingSuggestion.guess(setting, known);
             throw fields.wrong(
-                    "setting",
-                    "a "
-                            + kind
-                            + " has no setting \""
-                            + setting
-                            + "\""
-                            + (known.size() == 1
-                                    ? "; it has " + known.iterator().next()
-                                    : SpellingSuggestion.to(setting, known)
-                                            .map(near -> "; did you mean \"" + near + "\"?")
-                                            .orElse("")));
+                    "setting", "a " + kind + " has no setting \"" + setting + "\"" + hint);
         }
         ChangeableSetting read =
-                new ChangeableSetting(owner, name, setting, fields.scalars("values"));
-        read.values().forEach(value -> check(read, value, topology, fields, "values"));
+                new ChangeableSetting(owner, name, setting, fields.texts("values"));
+        read.values().forEach(value -> fields.check("values", () -> check(read, value)));
+        if (mayChange.put(read.key(), read) != null) {
+            throw fields.wrong("\"" + read.key() + "\" is in the list twice");
+        }
         return read;
     }
 
     /// Only clients that run from the start can be changed before the test.
-    private static Collection<String> names(Owner owner, Topology topology, SymbolTable symbols) {
+    private Collection<String> names(Owner owner) {
         return switch (owner) {
             case PRODUCER ->
                     topology.clients().producers().stream()
@@ -102,12 +91,12 @@ final class ChallengeReader {
                             .map(each -> each.plan().name())
                             .toList();
             case TOPIC -> symbols.partitions().keySet();
-            case PARTITION -> partitions(symbols);
+            case PARTITION -> partitions();
             case GROUP -> symbols.groups();
         };
     }
 
-    private static List<String> partitions(SymbolTable symbols) {
+    private List<String> partitions() {
         List<String> all = new ArrayList<>();
         symbols.partitions()
                 .forEach((topic, count) -> {
@@ -139,90 +128,66 @@ final class ChallengeReader {
     }
 
     /// Checks that the owner of a setting can have a value.
-    ///
-    /// @param field the field that has the value, for the error message
-    private static void check(
-            ChangeableSetting setting,
-            String value,
-            Topology topology,
-            SchemaFields fields,
-            String field) {
-        try {
-            switch (setting.owner()) {
-                case PRODUCER -> setting.in(ProducerPlan.of(setting.name(), "any"), value);
-                case CONSUMER -> setting.in(ConsumerPlan.of(setting.name(), "any", "any"), value);
-                case GROUP -> ChangeableSetting.number(value);
-                case TOPIC -> {
-                    if (setting.setting().equals(ChangeableSetting.PARTITIONS)) {
-                        ChangeableSetting.number(value);
-                    } else {
-                        Settings.ofTopic(
-                                Map.of(setting.setting(), value), Settings.ofBroker(Map.of()));
-                    }
-                }
-                case PARTITION -> {
-                    List<Integer> brokers = ChangeableSetting.brokers(value);
-                    if (brokers.isEmpty()
-                            || new TreeSet<>(brokers).size() < brokers.size()
-                            || brokers.stream().anyMatch(each -> each > topology.brokers())) {
-                        throw new WorkloadException(
-                                "\""
-                                        + value
-                                        + "\" must list different brokers from 1 to "
-                                        + topology.brokers());
-                    }
+    private void check(ChangeableSetting setting, String value) {
+        switch (setting.owner()) {
+            case PRODUCER -> setting.in(ProducerPlan.of(setting.name(), "any"), value);
+            case CONSUMER -> setting.in(ConsumerPlan.of(setting.name(), "any", "any"), value);
+            case GROUP -> ChangeableSetting.number(value);
+            case TOPIC -> {
+                if (setting.setting().equals(ChangeableSetting.PARTITIONS)) {
+                    ChangeableSetting.number(value);
+                } else {
+                    Settings.ofTopic(Map.of(setting.setting(), value), Settings.ofBroker(Map.of()));
                 }
             }
-        } catch (WorkloadException | IllegalArgumentException e) {
-            throw fields.wrong(field, String.valueOf(e.getMessage()));
+            case PARTITION -> {
+                List<Integer> brokers = ChangeableSetting.brokers(value);
+                if (brokers.isEmpty()
+                        || new TreeSet<>(brokers).size() < brokers.size()
+                        || brokers.stream().anyMatch(each -> each > topology.brokers())) {
+                    throw new WorkloadException(
+                            "\""
+                                    + value
+                                    + "\" must list different brokers from 1 to "
+                                    + topology.brokers());
+                }
+            }
         }
     }
 
-    private Map<String, String> solution(
-            SchemaFields fields, Map<String, ChangeableSetting> mayChange, Topology topology) {
-        Map<String, String> solution = new LinkedHashMap<>();
-        if (fields.has("solution")) {
-            solution.putAll(ChallengeSolution.read(source, fields.required("solution"), mayChange));
-            solution.forEach((key, value) -> {
-                ChangeableSetting setting = mayChange.get(key);
-                if (setting != null) {
-                    check(setting, value, topology, fields, "solution");
-                }
-            });
-        }
+    private Map<String, String> solution(SchemaFields fields) {
+        Map<String, String> solution =
+                ChallengeSolution.read(source, fields.required("solution"), mayChange);
+        solution.forEach((key, value) -> {
+            ChangeableSetting setting = Objects.requireNonNull(mayChange.get(key));
+            fields.check("solution", () -> check(setting, value));
+        });
         return solution;
     }
 
     // ---- the test ------------------------------------------------------------------------------
 
-    Chapter test(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.CHALLENGE, json);
-        List<Json> all = fields.list("test");
-        actions.collectNamesOfSteps(all, symbols);
+    Chapter test(SchemaFields fields, ActionReader actions, StepReader steps) {
+        actions.collectNames(fields.list("test"));
         symbols.lets().put(Challenge.CHANGES, Value.Type.NUMBER);
-        List<Step> read = new ArrayList<>();
-        for (Json each : all) {
-            // A step of a test has fewer fields than one of a lesson.
-            SchemaFields.of(source, ObjectSchema.TEST_STEP, each);
-            Step step = steps.step("1." + (read.size() + 1), each, symbols);
-            for (Action action : step.actions()) {
-                if (action instanceof Action.Time) {
-                    throw new LessonFileException(
-                            source, each.at(), "a test does not change the cluster's time");
-                }
-            }
-            if (step.expectations().stream().anyMatch(fact -> fact.when() == When.EVENTUALLY)) {
-                throw new LessonFileException(
-                        source,
-                        each.at(),
-                        "a test checks its facts when the cluster has settled; use \"now\" instead"
-                                + " of \"eventually\"");
-            }
-            read.add(step);
-        }
+        List<Step> read = fields.numberedParts("test", (step, place) -> step(step, place, steps));
         if (read.stream().map(Step::expectations).allMatch(List<Expectation>::isEmpty)) {
             throw fields.wrong("test", "a test needs at least one fact in \"expect\"");
         }
-        return new Chapter(fields.text("about"), List.of(), List.copyOf(read));
+        return new Chapter(fields.text("about"), List.of(), read);
+    }
+
+    private static Step step(SchemaFields fields, int place, StepReader steps) {
+        // A step of a test has fewer fields than one of a lesson.
+        Step step = steps.step(fields.as(ObjectSchema.STEP), "1." + place);
+        if (step.actions().stream().anyMatch(Action.Time.class::isInstance)) {
+            throw fields.wrong("a test does not change the cluster's time");
+        }
+        if (step.expectations().stream().anyMatch(fact -> fact.when() == When.EVENTUALLY)) {
+            throw fields.wrong(
+                    "a test checks its facts when the cluster has settled; use \"now\" instead"
+                            + " of \"eventually\"");
+        }
+        return step;
     }
 }

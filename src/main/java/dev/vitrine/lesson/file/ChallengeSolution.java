@@ -27,26 +27,14 @@ public final class ChallengeSolution {
 
     static Map<String, String> read(
             String source, Json json, Map<String, ChangeableSetting> mayChange) {
-        if (!(json instanceof Json.Obj object)) {
-            throw new LessonFileException(
-                    source,
-                    json.at(),
-                    "found " + json.describe() + ", expected an object of settings");
-        }
-        Map<String, String> values = new LinkedHashMap<>();
-        object.fields()
-                .forEach((key, field) -> {
-                    if (!mayChange.containsKey(key)) {
-                        throw new LessonFileException(
-                                source,
-                                field.nameAt(),
-                                "this challenge does not let students change \""
-                                        + key
-                                        + "\""
-                                        + SpellingSuggestion.hint(key, mayChange.keySet()));
-                    }
-                    values.put(key, SchemaFields.scalar(source, field.value()));
-                });
-        return values;
+        return SchemaFields.settings(
+                source,
+                json,
+                mayChange.keySet(),
+                key ->
+                        "this challenge does not let students change \""
+                                + key
+                                + "\""
+                                + SpellingSuggestion.hint(key, mayChange.keySet()));
     }
 }

@@ -2,7 +2,6 @@ package dev.vitrine.lesson.file;
 
 import dev.vitrine.lesson.json.Json;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// The course: all lessons in the best order for students.
@@ -12,12 +11,12 @@ public record Course(List<Part> parts) {
     public record Part(String title, String about, List<String> lessons) {}
 
     static Course read(String source, Json json) {
-        List<Part> parts = new ArrayList<>();
-        for (Json each : SchemaFields.of(source, ObjectSchema.COURSE, json).list("parts")) {
-            SchemaFields part = SchemaFields.of(source, ObjectSchema.COURSE_PART, each);
-            parts.add(new Part(part.text("title"), part.text("about"), part.texts("lessons")));
-        }
-        return new Course(List.copyOf(parts));
+        return new Course(
+                SchemaFields.of(source, ObjectSchema.COURSE, json).parts("parts", Course::part));
+    }
+
+    private static Part part(SchemaFields fields) {
+        return new Part(fields.text("title"), fields.text("about"), fields.texts("lessons"));
     }
 
     /// The ids of all its lessons, in order.

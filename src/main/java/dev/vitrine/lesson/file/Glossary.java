@@ -96,14 +96,12 @@ public final class Glossary {
 
     private static List<String> list(String source, Json json) {
         if (!(json instanceof Json.Arr(Json.At at, List<Json> items)) || items.isEmpty()) {
-            throw new LessonFileException(
-                    source, json.at(), "found " + json.describe() + ", expected a list of words");
+            throw json.isNot(source, "a list of words");
         }
         List<String> words = new ArrayList<>();
         for (Json item : items) {
             if (!(item instanceof Json.Str(Json.At _, String word)) || word.isBlank()) {
-                throw new LessonFileException(
-                        source, item.at(), "found " + item.describe() + ", expected a word");
+                throw item.isNot(source, "a word");
             }
             words.add(word);
         }

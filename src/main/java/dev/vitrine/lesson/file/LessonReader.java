@@ -2,14 +2,12 @@ package dev.vitrine.lesson.file;
 
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
-import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Clients;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.expression.SymbolTable;
@@ -18,7 +16,6 @@ import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -29,14 +26,17 @@ public final class LessonReader {
     public static final long FILE_BYTES_MAX = 1_000_000;
 
     private final String source;
+    private final SymbolTable symbols;
     private final ActionReader actions;
     private final StepReader steps;
-    private SymbolTable symbols = SymbolTable.of(0, 0);
 
-    private LessonReader(String source, Consumer<String> warnings) {
+    private LessonReader(String source, SymbolTable symbols, Consumer<String> warnings) {
         this.source = source;
-        this.actions = new ActionReader(source);
-        this.steps = new StepReader(source, actions, new TextExpressionReader(source, warnings));
+        this.symbols = symbols;
+        this.actions = new ActionReader(source, symbols);
+        this.steps =
+                new StepReader(
+                        source, symbols, actions, new TextExpressionReader(source, warnings));
     }
 
     /// @throws LessonFileException if the file has a mistake or cannot be read
@@ -66,90 +66,67 @@ public final class LessonReader {
     /// @param warnings gets a sentence with its position for each text whose braces contain no
     ///   expression
     static Lesson read(String name, Json json, Consumer<String> warnings) {
-        return new LessonReader(name, warnings).lesson(JsonFile.withoutSuffix(name), json);
+        SchemaFields fields = SchemaFields.of(name, ObjectSchema.LESSON, json);
+        SchemaFields topology = fields.part("topology");
+        int brokers = topology.integer("brokers");
+        int controllers = topology.integerUpTo("controllers", ObjectSchema.BROKERS_MAX - brokers);
+        return new LessonReader(name, SymbolTable.of(brokers, controllers), warnings)
+                .lesson(fields);
     }
 
-    private Lesson lesson(String id, Json json) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.LESSON, json);
-        Topology topology = topology(fields.required("topology"));
-        List<Chapter> chapters = new ArrayList<>();
+    private Lesson lesson(SchemaFields fields) {
+        Topology topology = topology(fields.part("topology"));
+        List<Chapter> chapters;
         Challenge challenge = null;
-        Json posed = fields.value("challenge");
-        if (posed != null) {
-            ChallengeReader reader = new ChallengeReader(source, actions, steps);
-            challenge = reader.challenge(posed, topology, symbols);
-            chapters.add(reader.test(posed, symbols));
+        if (fields.has("challenge")) {
+            ChallengeReader reader = new ChallengeReader(source, symbols, topology);
+            challenge = reader.challenge(fields.part("challenge"));
+            chapters = List.of(reader.test(fields.part("challenge"), actions, steps));
         } else {
-            actions.collectNames(fields.required("chapters"), symbols);
-        }
-        for (Json each : fields.list("chapters")) {
-            chapters.add(chapter(chapters.size() + 1, each));
+            fields.list("chapters").forEach(each -> actions.collectNames(each.itemsOf("steps")));
+            chapters = fields.numberedParts("chapters", this::chapter);
         }
         return new Lesson(
-                id,
+                JsonFile.withoutSuffix(source),
                 fields.text("title"),
                 fields.text("summary"),
-                fields.text("watchFor", ""),
-                fields.oneOf("level", "basics"),
+                fields.text("watchFor"),
+                fields.text("level"),
                 fields.texts("tags"),
-                TimingPreset.called(fields.oneOf("timings", TimingPreset.CLASSROOM.word())),
+                TimingPreset.called(fields.text("timings")),
                 topology,
-                List.copyOf(chapters),
-                fields.integer("minutes", 0),
+                chapters,
+                fields.integer("minutes"),
                 fields.has("knows") ? StepReader.terms(fields, "knows") : null,
                 challenge);
     }
 
-    private Topology topology(Json json) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.TOPOLOGY, json);
-        int brokers = fields.integer("brokers", 3);
-        int controllers = fields.integer("controllers", 0, ObjectSchema.BROKERS_MAX - brokers);
+    private Topology topology(SchemaFields fields) {
         List<String> racks = fields.texts("racks");
-        if (racks.size() > brokers) {
+        if (racks.size() > symbols.brokers()) {
             throw fields.wrong("racks", "there are more racks than brokers");
         }
-        symbols = SymbolTable.of(brokers, controllers);
-        Map<String, String> settings = fields.settings("settings", BrokerSettings.ALL.keySet());
-        try {
-            Settings.ofBroker(settings);
-        } catch (IllegalArgumentException e) {
-            throw fields.wrong("settings", String.valueOf(e.getMessage()));
-        }
-        List<TopicPlan> topics = new ArrayList<>();
-        for (Json each : fields.list("topics")) {
-            topics.add(actions.topic(each, symbols));
-        }
-        List<Action.StartProducer> producers = new ArrayList<>();
-        for (Json each : fields.list("producers")) {
-            producers.add(actions.producer(each, symbols));
-        }
-        List<Action.StartConsumer> consumers = new ArrayList<>();
-        for (Json each : fields.list("consumers")) {
-            consumers.add(actions.consumer(each, symbols));
-        }
+        Map<String, String> settings = fields.settings(BrokerSettings.ALL.keySet());
+        fields.check("settings", () -> Settings.ofBroker(settings));
         return new Topology(
-                brokers,
-                controllers,
+                symbols.brokers(),
+                symbols.controllers(),
                 racks,
                 settings,
-                List.copyOf(topics),
-                new Clients(List.copyOf(producers), List.copyOf(consumers)));
+                fields.parts("topics", actions::topic),
+                new Clients(
+                        fields.parts("producers", actions::producer),
+                        fields.parts("consumers", actions::consumer)));
     }
 
-    private Chapter chapter(int number, Json json) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.CHAPTER, json);
-        List<Expectation> throughout =
-                steps.expectations(fields, "throughout", number + ".0", symbols);
-        for (Expectation each : throughout) {
-            if (!each.isWatched()) {
-                throw fields.wrong(
-                        "throughout", "facts in \"throughout\" must use always or never");
-            }
+    private Chapter chapter(SchemaFields fields, int number) {
+        List<Expectation> throughout = steps.expectations(fields, "throughout", number + ".0");
+        if (!throughout.stream().allMatch(Expectation::isWatched)) {
+            throw fields.wrong("throughout", "facts in \"throughout\" must use always or never");
         }
-        List<Step> read = new ArrayList<>();
-        for (Json each : fields.list("steps")) {
-            read.add(steps.step(number + "." + (read.size() + 1), each, symbols));
-        }
-        return new Chapter(fields.text("title"), throughout, List.copyOf(read));
+        List<Step> read =
+                fields.numberedParts(
+                        "steps", (step, place) -> steps.step(step, number + "." + place));
+        return new Chapter(fields.text("title"), throughout, read);
     }
 }

@@ -143,19 +143,11 @@ public final class LessonValidator {
                 new LessonLibrary(file.toAbsolutePath().resolveSibling(""), LessonLibrary.ENGLISH)
                         .ids();
         Set<String> named = new HashSet<>();
-        for (Json part : SchemaFields.of(source, ObjectSchema.COURSE, json).list("parts")) {
-            SchemaFields fields = SchemaFields.of(source, ObjectSchema.COURSE_PART, part);
-            for (Json each : fields.list("lessons")) {
-                String id = fields.string(each).text();
-                if (!there.contains(id)) {
-                    throw new LessonFileException(
-                            source,
-                            each.at(),
-                            "there is no lesson \""
-                                    + id
-                                    + "\""
-                                    + SpellingSuggestion.hint(id, there));
-                }
+        SchemaFields whole = SchemaFields.of(source, ObjectSchema.COURSE, json);
+        for (SchemaFields part : whole.parts("parts", fields -> fields)) {
+            for (Json each : part.list("lessons")) {
+                String id = part.string(each).text();
+                part.checkExists(each.at(), "lesson", id, there);
                 if (!named.add(id)) {
                     warn(source, each.at(), "\"" + id + "\" is in the course twice");
                 }

@@ -48,16 +48,33 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
     /// @param text the description for authors of lessons; editors show each one alone
     public record Field(String name, boolean required, Kind kind, String text) {}
 
-    /// The possible values of a field.
+    /// The possible values of a field, and its default: empty, 0 or false, unless `orElse` gives
+    /// another. Readers get the default for a missing field, and writers leave it out.
     public sealed interface Kind {
         record Text() implements Kind {}
 
         /// A text for students, which can be translated.
         record Prose() implements Kind {}
 
-        record OneOf(List<String> text) implements Kind {}
+        record OneOf(List<String> text, String defaultValue) implements Kind {
+            OneOf(List<String> text) {
+                this(text, "");
+            }
 
-        record Whole(int min, int max) implements Kind {}
+            OneOf orElse(String word) {
+                return new OneOf(text, word);
+            }
+        }
+
+        record Whole(int min, int max, int defaultValue) implements Kind {
+            Whole(int min, int max) {
+                this(min, max, 0);
+            }
+
+            Whole orElse(int number) {
+                return new Whole(min, max, number);
+            }
+        }
 
         /// A number from 0, with or without a fraction.
         @SuppressWarnings("AvoidCommonTypeNames") // JSON Schema's name for the type.
@@ -90,6 +107,9 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
 
     private static final Kind TERMS = new Items(new OneOf(Term.words()), 0, Term.values().length);
 
+    private static final Kind PARTITION =
+            new Whole(0, PARTITIONS_MAX - 1).orElse(LessonProducer.AS_PLANNED);
+
     private static final Kind REPLICAS =
             new Items(new Items(new Whole(1, BROKERS_MAX), 1, BROKERS_MAX), 1, PARTITIONS_MAX);
 
@@ -103,7 +123,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                             "The topic's name: letters, digits, dots, dashes and underscores."),
                     field(
                             "partitions",
-                            new Whole(1, PARTITIONS_MAX),
+                            new Whole(1, PARTITIONS_MAX).orElse(1),
                             "The number of partitions. Default: 1."),
                     field(
                             "replicationFactor",
@@ -132,12 +152,12 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                                     + " if auto.create.topics.enable is true."),
                     field(
                             "partition",
-                            new Whole(0, PARTITIONS_MAX - 1),
+                            PARTITION,
                             "The partition for all records. Without it the key decides; without a"
                                     + " key Kafka's partitioner decides."),
                     field(
                             "acks",
-                            new OneOf(List.of("0", "1", "all")),
+                            new OneOf(List.of("0", "1", "all")).orElse("all"),
                             "How many replicas must store a record before the producer gets its"
                                     + " answer. Default: all."),
                     field(
@@ -192,7 +212,8 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                                     + " itself."),
                     field(
                             "commit",
-                            new OneOf(Stream.of(Commit.values()).map(Commit::text).toList()),
+                            new OneOf(Stream.of(Commit.values()).map(Commit::text).toList())
+                                    .orElse(Commit.AUTO.text()),
                             "When the consumer commits its offsets. Default: auto."),
                     field(
                             "processingMs",
@@ -201,7 +222,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                                     + " cluster's time."),
                     field(
                             "stuckAfter",
-                            new Whole(0, LessonProducer.SEND_MAX),
+                            new Whole(0, LessonProducer.SEND_MAX).orElse(ConsumerPlan.NEVER_STUCK),
                             "The consumer finishes this many records and hangs on the next."),
                     field(
                             "failsOn",
@@ -238,11 +259,11 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                     required("producer", new Text(), "The producer that sends the records."),
                     field(
                             "records",
-                            new Whole(1, LessonProducer.SEND_MAX),
+                            new Whole(1, LessonProducer.SEND_MAX).orElse(1),
                             "How many records to send. Default: 1."),
                     field(
                             "partition",
-                            new Whole(0, PARTITIONS_MAX - 1),
+                            PARTITION,
                             "The partition for these records. Default: the producer chooses as"
                                     + " usual."),
                     field(
@@ -403,7 +424,8 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                             "Changes the cluster's time: pause, resume, step, 1/1 to 1/1000, to"
                                     + " election, to in-sync, to rebalance or to produce."));
 
-    private static final Kind WITHIN = new Whole(1, (int) Wait.WITHIN_MS_MAX);
+    private static final Kind WITHIN =
+            new Whole(1, (int) Wait.WITHIN_MS_MAX).orElse((int) Wait.WITHIN_MS);
     private static final String WITHIN_TEXT =
             "The time limit, in milliseconds of the cluster's time. Default: "
                     + Wait.WITHIN_MS
@@ -621,7 +643,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                     "a topology",
                     field(
                             "brokers",
-                            new Whole(1, BROKERS_MAX),
+                            new Whole(1, BROKERS_MAX).orElse(3),
                             "The number of brokers. Default: 3."),
                     field(
                             "controllers",
@@ -653,6 +675,10 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
 
     static final ObjectSchema CHALLENGE = ChallengeSchema.challenge(CHANGEABLE, TEST_STEP);
 
+    private static final Kind TIMINGS =
+            new OneOf(Stream.of(TimingPreset.values()).map(TimingPreset::word).toList())
+                    .orElse(TimingPreset.CLASSROOM.word());
+
     static final ObjectSchema LESSON =
             choice(
                     "lesson",
@@ -674,7 +700,8 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                             "What the student should look at, in one sentence."),
                     field(
                             "level",
-                            new OneOf(List.of("first steps", "basics", "advanced")),
+                            new OneOf(List.of("first steps", "basics", "advanced"))
+                                    .orElse("basics"),
                             "How difficult the lesson is. Default: basics."),
                     field(
                             "tags",
@@ -682,10 +709,7 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
                             "Words by which students find the lesson."),
                     field(
                             "timings",
-                            new OneOf(
-                                    Stream.of(TimingPreset.values())
-                                            .map(TimingPreset::word)
-                                            .toList()),
+                            TIMINGS,
                             "The length of timeouts: classroom is about ten times shorter than"
                                     + " Kafka's defaults, production is Kafka's defaults. Default:"
                                     + " classroom."),
@@ -778,12 +802,15 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
         return names().contains(field);
     }
 
-    /// @throws IllegalArgumentException if there is no such field, which is a bug in a reader
-    Kind kind(String field) {
+    /// @throws IllegalArgumentException if there is no such field, which is a bug in the caller
+    Field field(String field) {
         return fields.stream()
                 .filter(each -> each.name().equals(field))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(text + " has no " + field))
-                .kind();
+                .orElseThrow(() -> new IllegalArgumentException(text + " has no " + field));
+    }
+
+    Kind kind(String field) {
+        return field(field).kind();
     }
 }

@@ -97,11 +97,11 @@ public final class Schema {
         ObjectNode value = JSON.createObjectNode();
         switch (kind) {
             case Kind.Text(), Kind.Prose() -> value.put("type", "string").put("minLength", 1);
-            case Kind.OneOf(var words) -> {
+            case Kind.OneOf(var words, _) -> {
                 ArrayNode allowed = value.putArray("enum");
                 words.forEach(allowed::add);
             }
-            case Kind.Whole(int min, int max) ->
+            case Kind.Whole(int min, int max, _) ->
                     value.put("type", "integer").put("minimum", min).put("maximum", max);
             case Kind.Number(double max) ->
                     value.put("type", "number").put("minimum", 0).put("maximum", max);

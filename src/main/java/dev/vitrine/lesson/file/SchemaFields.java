@@ -4,16 +4,18 @@ import dev.vitrine.lesson.file.ObjectSchema.Kind;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
-
-import org.jspecify.annotations.Nullable;
+import dev.vitrine.workload.WorkloadException;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
-/// An object of a lesson file, checked with its [ObjectSchema]. Readers get its fields by name.
+/// An object of a lesson file, checked with its [ObjectSchema]. Readers get its fields by name. A
+/// missing field has the default of its kind.
 final class SchemaFields {
     private final String source;
     private final ObjectSchema schema;
@@ -28,26 +30,18 @@ final class SchemaFields {
     /// @throws LessonFileException if it is no object, has an unknown field or lacks a required one
     static SchemaFields of(String source, ObjectSchema schema, Json json) {
         if (!(json instanceof Json.Obj object)) {
-            throw new LessonFileException(
-                    source,
-                    json.at(),
-                    "found " + json.describe() + ", expected " + schema.text() + " as an object");
+            throw json.isNot(source, schema.text() + " as an object");
         }
-        List<String> names = schema.names();
+        SchemaFields fields = new SchemaFields(source, schema, object);
         object.fields()
                 .forEach((name, field) -> {
-                    if (!names.contains(name)) {
-                        throw new LessonFileException(
-                                source,
+                    if (!schema.has(name)) {
+                        String hint = SpellingSuggestion.hint(name, schema.names());
+                        throw fields.wrong(
                                 field.nameAt(),
-                                schema.text()
-                                        + " has no field \""
-                                        + name
-                                        + "\""
-                                        + SpellingSuggestion.hint(name, names));
+                                schema.text() + " has no field \"" + name + "\"" + hint);
                     }
                 });
-        SchemaFields fields = new SchemaFields(source, schema, object);
         schema.fields().stream()
                 .filter(ObjectSchema.Field::required)
                 .forEach(each -> fields.required(each.name()));
@@ -57,35 +51,28 @@ final class SchemaFields {
         return fields;
     }
 
-    Json.At at() {
-        return object.at();
+    /// The same object with a schema that has more fields.
+    SchemaFields as(ObjectSchema wider) {
+        return new SchemaFields(source, wider, object);
     }
 
     boolean has(String name) {
         return object.fields().containsKey(name);
     }
 
-    @Nullable Json value(String name) {
-        Json.Field field = object.fields().get(name);
-        return field == null ? null : field.value();
-    }
-
     Json required(String name) {
-        Json value = value(name);
-        if (value == null) {
-            throw new LessonFileException(
-                    source, object.at(), schema.text() + " needs the field \"" + name + "\"");
+        Json.Field field = object.fields().get(name);
+        if (field == null) {
+            throw wrong(schema.text() + " needs the field \"" + name + "\"");
         }
-        return value;
+        return field.value();
     }
 
     /// The one field of the schema's choice that the object has.
     String chosen() {
         List<String> found = schema.choice().stream().filter(this::has).toList();
         if (found.size() != 1) {
-            throw new LessonFileException(
-                    source,
-                    object.at(),
+            throw wrong(
                     schema.text()
                             + " needs exactly one of the fields "
                             + String.join(", ", schema.choice())
@@ -96,12 +83,32 @@ final class SchemaFields {
 
     // ---- texts ---------------------------------------------------------------------------------
 
+    /// A text, one of the allowed words or the value of a setting, as the schema says.
     String text(String name) {
-        return string(required(name)).text();
+        Kind kind = schema.kind(name);
+        if (has(name)) {
+            return text(kind, required(name), "as " + name);
+        }
+        return kind instanceof Kind.OneOf words ? words.defaultValue() : "";
     }
 
-    String text(String name, String defaultValue) {
-        return has(name) ? text(name) : defaultValue;
+    /// A list of what [#text(String)] reads.
+    List<String> texts(String name) {
+        Kind item = kind(Kind.Items.class, name).item();
+        return list(name).stream().map(each -> text(item, each, "in " + name)).toList();
+    }
+
+    /// @param place for the error message: `as level`
+    private String text(Kind kind, Json value, String place) {
+        if (kind instanceof Kind.Scalar) {
+            return scalar(source, value);
+        }
+        String found = string(value).text();
+        if (kind instanceof Kind.OneOf(List<String> allowed, _) && !allowed.contains(found)) {
+            String hint = SpellingSuggestion.hint(found, allowed);
+            throw wrong(value.at(), "\"" + found + "\" is not allowed " + place + hint);
+        }
+        return found;
     }
 
     Json.Str string(String name) {
@@ -112,97 +119,45 @@ final class SchemaFields {
         if (value instanceof Json.Str string && !string.text().isBlank()) {
             return string;
         }
-        throw new LessonFileException(
-                source, value.at(), "found " + value.describe() + ", expected a text");
+        throw value.isNot(source, "a text");
     }
 
-    /// One of the allowed words.
-    String oneOf(String name, String defaultValue) {
-        if (!has(name)) {
-            return defaultValue;
-        }
-        List<String> allowed = kind(Kind.OneOf.class, name).text();
-        String found = text(name);
-        if (!allowed.contains(found)) {
-            throw wrong(
-                    name,
-                    "\""
-                            + found
-                            + "\" is not allowed as "
-                            + name
-                            + SpellingSuggestion.hint(found, allowed));
-        }
-        return found;
-    }
-
-    /// A list of allowed words; empty if the field is missing.
-    List<String> allOf(String name) {
-        List<String> words = new ArrayList<>();
-        Kind item = kind(Kind.Items.class, name).item();
-        for (Json each : list(name)) {
-            String found = string(each).text();
-            if (item instanceof Kind.OneOf(List<String> allowed) && !allowed.contains(found)) {
-                throw new LessonFileException(
-                        source,
-                        each.at(),
-                        "\""
-                                + found
-                                + "\" is not allowed in "
-                                + name
-                                + SpellingSuggestion.hint(found, allowed));
-            }
-            words.add(found);
-        }
-        return words;
-    }
-
-    /// The name of something that exists.
+    /// The name of something that exists; empty if the field is missing.
     String existingName(String name, String kind, Collection<String> existing) {
-        String found = text(name);
-        if (!existing.contains(found)) {
-            throw wrong(
-                    name,
-                    "there is no "
-                            + kind
-                            + " \""
-                            + found
-                            + "\""
-                            + SpellingSuggestion.hint(found, existing));
+        if (has(name)) {
+            checkExists(required(name).at(), kind, text(name), existing);
         }
-        return found;
+        return text(name);
+    }
+
+    /// @param kind for the error message: `topic`
+    void checkExists(Json.At at, String kind, String found, Collection<String> existing) {
+        if (!existing.contains(found)) {
+            String hint = SpellingSuggestion.hint(found, existing);
+            throw wrong(at, "there is no " + kind + " \"" + found + "\"" + hint);
+        }
     }
 
     // ---- numbers -------------------------------------------------------------------------------
 
-    int integer(String name, int defaultValue) {
-        return integer(name, defaultValue, kind(Kind.Whole.class, name).max());
+    int integer(String name) {
+        return integerUpTo(name, kind(Kind.Whole.class, name).max());
     }
 
     /// @param max the maximum for this lesson
-    int integer(String name, int defaultValue, int max) {
-        Json value = value(name);
-        return value == null
-                ? defaultValue
-                : integer(source, value, kind(Kind.Whole.class, name).min(), max);
+    int integerUpTo(String name, int max) {
+        Kind.Whole kind = kind(Kind.Whole.class, name);
+        return has(name) ? integer(required(name), kind.min(), max) : kind.defaultValue();
     }
 
-    static int integer(String source, Json value, int min, int max) {
+    int integer(Json value, int min, int max) {
         if (value instanceof Json.Num(Json.At _, String digits) && digits.matches("-?\\d{1,9}")) {
             int number = Integer.parseInt(digits);
             if (number >= min && number <= max) {
                 return number;
             }
         }
-        throw new LessonFileException(
-                source,
-                value.at(),
-                "found "
-                        + value.describe()
-                        + ", expected a whole number from "
-                        + min
-                        + " to "
-                        + max
-                        + unquote(value));
+        throw value.isNot(source, "a whole number from " + min + " to " + max + unquote(value));
     }
 
     /// The end of a message about `"3"` in place of `3`; empty for other values.
@@ -213,142 +168,117 @@ final class SchemaFields {
                 : "";
     }
 
-    double number(String name, double defaultValue) {
-        Json value = value(name);
-        if (value == null) {
-            return defaultValue;
-        }
+    double number(String name) {
         double max = kind(Kind.Number.class, name).max();
+        if (!has(name)) {
+            return 0;
+        }
+        Json value = required(name);
         if (value instanceof Json.Num(Json.At _, String digits)) {
             double number = Double.parseDouble(digits);
             if (number >= 0 && number <= max) {
                 return number;
             }
         }
-        throw wrong(
-                name,
-                "found "
-                        + value.describe()
-                        + ", expected a number from 0 to "
-                        + max
-                        + unquote(value));
+        throw value.isNot(source, "a number from 0 to " + max + unquote(value));
     }
 
-    boolean truth(String name, boolean defaultValue) {
-        Json value = value(name);
-        if (value == null) {
-            return defaultValue;
+    boolean isTrue(String name) {
+        if (!has(name)) {
+            return false;
         }
+        Json value = required(name);
         if (value instanceof Json.Bool(Json.At _, boolean isTrue)) {
             return isTrue;
         }
-        throw wrong(
-                name, "found " + value.describe() + ", expected true or false" + unquote(value));
+        throw value.isNot(source, "true or false" + unquote(value));
     }
 
     // ---- settings ------------------------------------------------------------------------------
 
-    /// Names and values of Kafka settings. A value can be a text, a number, true or false.
+    /// The field `settings`: names and values of Kafka settings.
     ///
     /// @param known the allowed names
-    Map<String, String> settings(String name, Collection<String> known) {
-        Json value = value(name);
+    Map<String, String> settings(Collection<String> known) {
+        return has("settings")
+                ? settings(source, required("settings"), known, name -> noSetting(name, known))
+                : Map.of();
+    }
+
+    /// @param unknown gives the sentence about a name that is not known
+    static Map<String, String> settings(
+            String source, Json json, Collection<String> known, Function<String, String> unknown) {
+        if (!(json instanceof Json.Obj object)) {
+            throw json.isNot(source, "an object of settings");
+        }
         Map<String, String> settings = new LinkedHashMap<>();
-        if (value == null) {
-            return settings;
-        }
-        if (!(value instanceof Json.Obj found)) {
-            throw wrong(name, "found " + value.describe() + ", expected an object of settings");
-        }
-        found.fields()
-                .forEach((setting, field) -> {
-                    check(setting, known, field.nameAt());
-                    settings.put(setting, scalar(field.value()));
+        object.fields()
+                .forEach((name, field) -> {
+                    if (!known.contains(name)) {
+                        throw new LessonFileException(source, field.nameAt(), unknown.apply(name));
+                    }
+                    settings.put(name, scalar(source, field.value()));
                 });
         return settings;
     }
 
-    /// The name of a Kafka setting.
-    String setting(String name, Collection<String> known) {
-        String setting = text(name);
-        check(setting, known, required(name).at());
+    /// The field `setting`: the name of a Kafka setting.
+    String setting(Collection<String> known) {
+        String setting = text("setting");
+        if (!known.contains(setting)) {
+            throw wrong("setting", noSetting(setting, known));
+        }
         return setting;
     }
 
-    private void check(String setting, Collection<String> known, Json.At at) {
-        if (!known.contains(setting)) {
-            String hint =
-                    SpellingSuggestion.to(setting, known)
-                            .map(near -> "; did you mean \"" + near + "\"?")
-                            .orElse("");
-            throw new LessonFileException(
-                    source, at, "Kafka has no setting \"" + setting + "\" here" + hint);
-        }
+    private static String noSetting(String name, Collection<String> known) {
+        return "Kafka has no setting \"" + name + "\" here" + SpellingSuggestion.guess(name, known);
     }
 
-    /// The value of a Kafka setting.
-    String scalar(String name) {
-        return scalar(required(name));
-    }
-
-    /// A list of values of a Kafka setting.
-    List<String> scalars(String name) {
-        return list(name).stream().map(this::scalar).toList();
-    }
-
-    private String scalar(Json value) {
-        return scalar(source, value);
-    }
-
-    static String scalar(String source, Json value) {
+    /// The value of a setting can be a text, a number, true or false.
+    private static String scalar(String source, Json value) {
         return switch (value) {
             case Json.Str(Json.At _, String text) -> text;
             case Json.Num(Json.At _, String digits) -> digits;
             case Json.Bool(Json.At _, boolean isTrue) -> Boolean.toString(isTrue);
-            default ->
-                    throw new LessonFileException(
-                            source,
-                            value.at(),
-                            "found " + value.describe() + ", expected the value of a setting");
+            default -> throw value.isNot(source, "the value of a setting");
         };
     }
 
-    // ---- lists ---------------------------------------------------------------------------------
+    // ---- objects and lists ---------------------------------------------------------------------
 
-    /// Empty if the field is missing.
+    /// The object in a field.
+    SchemaFields part(String name) {
+        return of(source, kind(Kind.Part.class, name).schema(), required(name));
+    }
+
+    /// Reads the objects of a list. Each is checked just before it is read, so that the first
+    /// mistake in the file is the one reported.
+    <T> List<T> parts(String name, Function<SchemaFields, T> reader) {
+        return numberedParts(name, (fields, _) -> reader.apply(fields));
+    }
+
+    /// Like [#parts]. The reader also gets the number of the object, from 1.
+    <T> List<T> numberedParts(String name, BiFunction<SchemaFields, Integer, T> reader) {
+        Kind.Part item = (Kind.Part) kind(Kind.Items.class, name).item();
+        List<T> all = new ArrayList<>();
+        for (Json each : list(name)) {
+            all.add(reader.apply(of(source, item.schema(), each), all.size() + 1));
+        }
+        return List.copyOf(all);
+    }
+
     List<Json> list(String name) {
         Kind.Items items = kind(Kind.Items.class, name);
-        return has(name) ? list(source, required(name), items.min(), items.max()) : List.of();
+        return has(name) ? list(required(name), items.min(), items.max()) : List.of();
     }
 
-    /// Empty if the field is missing.
-    List<String> texts(String name) {
-        List<String> texts = new ArrayList<>();
-        for (Json each : list(name)) {
-            texts.add(string(each).text());
-        }
-        return texts;
-    }
-
-    /// Whole numbers; empty if the field is missing.
-    List<Integer> integers(String name, int max) {
-        List<Integer> numbers = new ArrayList<>();
-        for (Json each : list(name)) {
-            numbers.add(integer(source, each, 1, max));
-        }
-        return numbers;
-    }
-
-    static List<Json> list(String source, Json value, int min, int max) {
+    List<Json> list(Json value, int min, int max) {
         if (!(value instanceof Json.Arr(Json.At at, List<Json> items))) {
-            throw new LessonFileException(
-                    source,
-                    value.at(),
-                    "found " + value.describe() + ", expected a list in brackets");
+            throw value.isNot(source, "a list in brackets");
         }
         if (items.size() < min || items.size() > max) {
-            throw new LessonFileException(
-                    source,
+            throw wrong(
                     at,
                     "this list must have " + min + " to " + max + " items, not " + items.size());
         }
@@ -359,8 +289,28 @@ final class SchemaFields {
         return type.cast(schema.kind(name));
     }
 
+    // ---- mistakes ------------------------------------------------------------------------------
+
+    /// Runs a check of the engine or the workload, and reports its failure at a field's value.
+    void check(String name, Runnable check) {
+        try {
+            check.run();
+        } catch (IllegalArgumentException | WorkloadException e) {
+            throw wrong(name, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// An exception with the position of the object.
+    LessonFileException wrong(String sentence) {
+        return wrong(object.at(), sentence);
+    }
+
     /// An exception with the position of a field's value.
     LessonFileException wrong(String name, String sentence) {
-        return new LessonFileException(source, required(name).at(), sentence);
+        return wrong(required(name).at(), sentence);
+    }
+
+    LessonFileException wrong(Json.At at, String sentence) {
+        return new LessonFileException(source, at, sentence);
     }
 }

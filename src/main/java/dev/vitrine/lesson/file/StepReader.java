@@ -17,7 +17,6 @@ import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.lesson.json.Json;
-import dev.vitrine.lesson.json.LessonFileException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,84 +31,69 @@ final class StepReader {
     private static final List<String> RESERVED = List.of("and", "not", "in", "none");
 
     private final String source;
+    private final SymbolTable symbols;
     private final ActionReader actions;
     private final ViewDirectiveReader directives;
     private final TextExpressionReader texts;
 
-    StepReader(String source, ActionReader actions, TextExpressionReader texts) {
+    StepReader(
+            String source, SymbolTable symbols, ActionReader actions, TextExpressionReader texts) {
         this.source = source;
+        this.symbols = symbols;
         this.texts = texts;
         this.actions = actions;
-        this.directives = new ViewDirectiveReader(source);
+        this.directives = new ViewDirectiveReader(source, symbols);
     }
 
-    Step step(String number, Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.STEP, json);
-        List<Binding> lets = lets(fields, symbols);
-        Json ask = fields.value("ask");
-        Question question = ask == null ? null : question(ask, symbols);
-        List<Action> acts = new ArrayList<>();
-        for (Json each : fields.list("act")) {
-            acts.add(actions.read(each, symbols));
-        }
+    Step step(SchemaFields fields, String number) {
+        List<Binding> lets = fields.has("let") ? lets(fields) : List.of();
+        Question question = fields.has("ask") ? question(fields.part("ask")) : null;
+        List<Action> acts = fields.parts("act", actions::action);
         if (fields.has("yourTurn") && acts.isEmpty()) {
             throw fields.wrong("yourTurn", "\"yourTurn\" needs at least one action in \"act\"");
         }
-        List<Wait> waits = new ArrayList<>();
-        for (Json each : fields.list("wait")) {
-            waits.add(waitFor(each, symbols));
-        }
-        Json look = fields.value("look");
+        List<Wait> waits = fields.parts("wait", this::waitFor);
         return new Step(
-                fields.text("narrate", ""),
-                look != null ? directives.look(look, symbols) : ViewDirective.UNCHANGED,
+                fields.text("narrate"),
+                fields.has("look") ? directives.look(fields.part("look")) : ViewDirective.UNCHANGED,
                 lets,
                 question,
-                List.copyOf(acts),
-                List.copyOf(waits),
-                expectations(fields, "expect", number, symbols),
-                fields.text("explain", ""),
-                fields.text("tryThis", ""),
+                acts,
+                waits,
+                expectations(fields, "expect", number),
+                fields.text("explain"),
+                fields.text("tryThis"),
                 new Guidance(
-                        fields.text("yourTurn", ""),
-                        fields.has("yourTurnUntil")
-                                ? condition(fields, "yourTurnUntil", symbols)
-                                : null,
-                        fields.truth("running", false),
-                        fields.truth("varies", false),
+                        fields.text("yourTurn"),
+                        fields.has("yourTurnUntil") ? condition(fields, "yourTurnUntil") : null,
+                        fields.isTrue("running"),
+                        fields.isTrue("varies"),
                         terms(fields, "introduces"),
-                        fields.text("repeat", ""),
-                        fields.text("notes", ""),
+                        fields.text("repeat"),
+                        fields.text("notes"),
                         texts.read(textsOf(fields), symbols)));
     }
 
     static List<Term> terms(SchemaFields fields, String name) {
-        return fields.allOf(name).stream().map(Term::called).flatMap(Optional::stream).toList();
+        return fields.texts(name).stream().map(Term::called).flatMap(Optional::stream).toList();
     }
 
     /// The texts of a step that may contain values.
-    private List<Json.Str> textsOf(SchemaFields step) {
+    private static List<Json.Str> textsOf(SchemaFields step) {
         List<Json.Str> all = new ArrayList<>();
         Stream.of("narrate", "yourTurn", "explain", "tryThis", "notes")
                 .filter(step::has)
                 .map(step::string)
                 .forEach(all::add);
-        Json ask = step.value("ask");
-        if (ask != null) {
-            SchemaFields question = SchemaFields.of(source, ObjectSchema.QUESTION, ask);
-            all.add(question.string("question"));
-            for (Json choice : question.list("choices")) {
-                all.add(SchemaFields.of(source, ObjectSchema.CHOICE, choice).string("answer"));
-            }
+        if (step.has("ask")) {
+            all.add(step.part("ask").string("question"));
+            all.addAll(step.part("ask").parts("choices", choice -> choice.string("answer")));
         }
         return all;
     }
 
-    private List<Binding> lets(SchemaFields fields, SymbolTable symbols) {
-        Json json = fields.value("let");
-        if (json == null) {
-            return List.of();
-        }
+    private List<Binding> lets(SchemaFields fields) {
+        Json json = fields.required("let");
         if (!(json instanceof Json.Obj object)) {
             throw fields.wrong(
                     "let", "\"let\" must map names to expressions; found " + json.describe());
@@ -120,8 +104,7 @@ final class StepReader {
                     if (!NAME.matcher(name).matches()
                             || RESERVED.contains(name)
                             || Function.all().contains(name)) {
-                        throw new LessonFileException(
-                                source,
+                        throw fields.wrong(
                                 field.nameAt(),
                                 "\""
                                         + name
@@ -129,12 +112,7 @@ final class StepReader {
                                         + " and no word of the condition language");
                     }
                     if (!(field.value() instanceof Json.Str text)) {
-                        throw new LessonFileException(
-                                source,
-                                field.value().at(),
-                                "found "
-                                        + field.value().describe()
-                                        + ", expected an expression as a text");
+                        throw field.value().isNot(source, "an expression as a text");
                     }
                     Expression is = ExpressionReader.any(source, text, symbols);
                     symbols.lets().put(name, is.type());
@@ -143,74 +121,61 @@ final class StepReader {
         return List.copyOf(lets);
     }
 
-    private Wait waitFor(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.WAIT, json);
-        ParsedExpression until = condition(fields, "until", symbols);
-        return new Wait(fields.text("for", until.toString()), until, within(fields));
+    private Wait waitFor(SchemaFields fields) {
+        ParsedExpression until = condition(fields, "until");
+        String text = fields.has("for") ? fields.text("for") : until.toString();
+        return new Wait(text, until, fields.integer("withinMs"));
     }
 
-    private static long within(SchemaFields fields) {
-        return fields.integer("withinMs", (int) Wait.WITHIN_MS);
+    List<Expectation> expectations(SchemaFields parent, String field, String number) {
+        return parent.numberedParts(field, (fact, place) -> fact(fact, number + "." + place));
     }
 
-    List<Expectation> expectations(
-            SchemaFields parent, String field, String number, SymbolTable symbols) {
-        List<Expectation> all = new ArrayList<>();
-        for (Json each : parent.list(field)) {
-            SchemaFields fields = SchemaFields.of(source, ObjectSchema.FACT, each);
-            String when = fields.chosen();
-            ParsedExpression condition = condition(fields, when, symbols);
-            boolean watched = when.equals("always") || when.equals("never");
-            if (watched && condition.expression().needsAudit()) {
-                throw fields.wrong(
-                        when,
-                        "this condition has to read the logs, which always and never cannot do; use"
-                                + " eventually or now");
-            }
-            all.add(
-                    new Expectation(
-                            number + "." + (all.size() + 1),
-                            fields.text("fact"),
-                            When.called(when),
-                            condition,
-                            within(fields),
-                            fields.text("otherwise", ""),
-                            fields.has("otherwise")
-                                    ? texts.read(List.of(fields.string("otherwise")), symbols)
-                                    : Map.of()));
+    private Expectation fact(SchemaFields fields, String id) {
+        String when = fields.chosen();
+        ParsedExpression condition = condition(fields, when);
+        boolean watched = when.equals("always") || when.equals("never");
+        if (watched && condition.expression().needsAudit()) {
+            throw fields.wrong(
+                    when,
+                    "this condition has to read the logs, which always and never cannot do; use"
+                            + " eventually or now");
         }
-        return List.copyOf(all);
+        return new Expectation(
+                id,
+                fields.text("fact"),
+                When.called(when),
+                condition,
+                fields.integer("withinMs"),
+                fields.text("otherwise"),
+                fields.has("otherwise")
+                        ? texts.read(List.of(fields.string("otherwise")), symbols)
+                        : Map.of());
     }
 
-    private ParsedExpression condition(SchemaFields fields, String name, SymbolTable symbols) {
+    private ParsedExpression condition(SchemaFields fields, String name) {
         return new ParsedExpression(
                 ExpressionReader.condition(source, fields.string(name), symbols));
     }
 
-    private Question question(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.QUESTION, json);
+    private Question question(SchemaFields fields) {
         String words = fields.text("question");
-        String kind = fields.chosen();
-        if (!kind.equals("choices")) {
-            ParsedExpression answer =
-                    new ParsedExpression(
-                            ExpressionReader.whole(
-                                    source, fields.string(kind), symbols, Value.Type.NUMBER));
-            return kind.equals("number")
-                    ? new Question.OfNumber(words, answer)
-                    : new Question.OfBroker(words, answer);
-        }
-        List<Question.Choice> choices = new ArrayList<>();
-        for (Json each : fields.list("choices")) {
-            SchemaFields choice = SchemaFields.of(source, ObjectSchema.CHOICE, each);
-            choices.add(
-                    new Question.Choice(
-                            choice.text("answer"),
-                            choice.has("click")
-                                    ? directives.thing(choice.string("click"), symbols)
-                                    : null,
-                            condition(choice, "rightIf", symbols)));
-        }
-        return new Question.OfChoice(words, List.copyOf(choices));
+        return switch (fields.chosen()) {
+            case "number" -> new Question.OfNumber(words, number(fields, "number"));
+            case "broker" -> new Question.OfBroker(words, number(fields, "broker"));
+            default -> new Question.OfChoice(words, fields.parts("choices", this::choice));
+        };
+    }
+
+    private ParsedExpression number(SchemaFields fields, String name) {
+        return new ParsedExpression(
+                ExpressionReader.whole(source, fields.string(name), symbols, Value.Type.NUMBER));
+    }
+
+    private Question.Choice choice(SchemaFields fields) {
+        return new Question.Choice(
+                fields.text("answer"),
+                fields.has("click") ? directives.thing(fields.string("click")) : null,
+                condition(fields, "rightIf"));
     }
 }

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.json.LessonFileException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// The translation of a lesson: a JSON file that maps English texts to another language. It has the
 /// name of the lesson file and is in a folder named after the language, such as `de`.
@@ -28,10 +29,7 @@ record Translation(Map<String, String> texts) {
         object.fields()
                 .forEach((english, field) -> {
                     if (!(field.value() instanceof Json.Str(Json.At _, String there))) {
-                        throw new LessonFileException(
-                                source,
-                                field.value().at(),
-                                "found " + field.value().describe() + ", expected a text");
+                        throw field.value().isNot(source, "a text");
                     }
                     // A translator leaves empty what is still to do.
                     if (!there.isBlank()) {
@@ -43,54 +41,47 @@ record Translation(Map<String, String> texts) {
 
     /// The same file with translated texts. All positions stay the same.
     Json of(ObjectSchema schema, Json json) {
-        return texts.isEmpty() ? json : value(new Kind.Part(schema), json);
+        return texts.isEmpty() ? json : withProse(new Kind.Part(schema), json, this::of);
     }
 
-    private Json value(Kind kind, Json json) {
-        return switch (kind) {
-            case Kind.Prose() when json instanceof Json.Str(Json.At at, String text) ->
-                    new Json.Str(at, texts.getOrDefault(text, text));
-            case Kind.Items(Kind item, int _, int _)
-                    when json instanceof Json.Arr(Json.At at, List<Json> items) ->
-                    new Json.Arr(at, items.stream().map(each -> value(item, each)).toList());
-            case Kind.Part(ObjectSchema schema)
-                    when json instanceof Json.Obj(Json.At at, var fields) -> {
-                Map<String, Json.Field> there = new LinkedHashMap<>();
-                fields.forEach((name, field) ->
-                        there.put(
-                                name,
-                                schema.has(name)
-                                        ? new Json.Field(
-                                                field.nameAt(),
-                                                value(schema.kind(name), field.value()))
-                                        : field));
-                yield new Json.Obj(at, there);
-            }
-            default -> json;
-        };
+    private Json.Str of(Json.Str english) {
+        return new Json.Str(english.at(), texts.getOrDefault(english.text(), english.text()));
     }
 
     /// All texts for students in a file, in order, each with its first position.
     static Map<String, Json.At> textsOf(ObjectSchema schema, Json json) {
         Map<String, Json.At> found = new LinkedHashMap<>();
-        collect(new Kind.Part(schema), json, found);
+        withProse(
+                new Kind.Part(schema),
+                json,
+                text -> {
+                    found.putIfAbsent(text.text(), text.at());
+                    return text;
+                });
         return found;
     }
 
-    private static void collect(Kind kind, Json json, Map<String, Json.At> found) {
-        switch (kind) {
-            case Kind.Prose() when json instanceof Json.Str(Json.At at, String text) ->
-                    found.putIfAbsent(text, at);
-            case Kind.Items(Kind item, int _, int _) when json instanceof Json.Arr list ->
-                    list.items().forEach(each -> collect(item, each, found));
-            case Kind.Part(ObjectSchema schema) when json instanceof Json.Obj object ->
-                    object.fields()
-                            .forEach((name, field) -> {
-                                if (schema.has(name)) {
-                                    collect(schema.kind(name), field.value(), found);
-                                }
-                            });
-            default -> {}
-        }
+    /// Replaces each text for students, in the order of the file.
+    private static Json withProse(Kind kind, Json json, UnaryOperator<Json.Str> replace) {
+        return switch (kind) {
+            case Kind.Prose() when json instanceof Json.Str text -> replace.apply(text);
+            case Kind.Items(Kind item, int _, int _)
+                    when json instanceof Json.Arr(Json.At at, List<Json> items) ->
+                    new Json.Arr(
+                            at,
+                            items.stream().map(each -> withProse(item, each, replace)).toList());
+            case Kind.Part(ObjectSchema schema)
+                    when json instanceof Json.Obj(Json.At at, var fields) -> {
+                Map<String, Json.Field> there = new LinkedHashMap<>(fields);
+                fields.forEach((name, field) -> {
+                    if (schema.has(name)) {
+                        Json value = withProse(schema.kind(name), field.value(), replace);
+                        there.put(name, new Json.Field(field.nameAt(), value));
+                    }
+                });
+                yield new Json.Obj(at, there);
+            }
+            default -> json;
+        };
     }
 }

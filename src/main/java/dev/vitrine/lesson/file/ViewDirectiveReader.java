@@ -20,22 +20,21 @@ import java.util.List;
 /// Reads the field `look`: what the window shows during a step.
 final class ViewDirectiveReader {
     private final String source;
+    private final SymbolTable symbols;
 
-    ViewDirectiveReader(String source) {
+    ViewDirectiveReader(String source, SymbolTable symbols) {
         this.source = source;
+        this.symbols = symbols;
     }
 
-    ViewDirective look(Json json, SymbolTable symbols) {
-        SchemaFields fields = SchemaFields.of(source, ObjectSchema.LOOK, json);
-        List<Target> highlighted = new ArrayList<>();
-        for (Json each : fields.list("highlight")) {
-            highlighted.add(target(fields.string(each), symbols));
-        }
+    ViewDirective look(SchemaFields fields) {
+        List<Target> highlighted =
+                fields.list("highlight").stream().map(fields::string).map(this::target).toList();
         return new ViewDirective(
-                fields.has("select") ? target(fields.string("select"), symbols) : null,
-                List.copyOf(highlighted),
-                fields.oneOf("zoom", ""),
-                tab(fields.oneOf("tab", "")));
+                fields.has("select") ? target(fields.string("select")) : null,
+                highlighted,
+                fields.text("zoom"),
+                tab(fields.text("tab")));
     }
 
     /// The tab that the window calls Logs has the id `microscope`.
@@ -43,8 +42,8 @@ final class ViewDirectiveReader {
         return name.equals("logs") ? "microscope" : name;
     }
 
-    private Target target(Json.Str from, SymbolTable symbols) {
-        Subject thing = named(from.text(), symbols);
+    private Target target(Json.Str from) {
+        Subject thing = named(from.text());
         return thing != null
                 ? new Target.OfThing(thing)
                 : new Target.OfBroker(
@@ -55,8 +54,8 @@ final class ViewDirectiveReader {
     /// Reads the name of a topic, partition, client or group.
     ///
     /// @throws LessonFileException if nothing has this name
-    Subject thing(Json.Str from, SymbolTable symbols) {
-        Subject thing = named(from.text(), symbols);
+    Subject thing(Json.Str from) {
+        Subject thing = named(from.text());
         if (thing == null) {
             List<String> names = new ArrayList<>(symbols.partitions().keySet());
             names.addAll(symbols.clients());
@@ -72,7 +71,7 @@ final class ViewDirectiveReader {
         return thing;
     }
 
-    private static @Nullable Subject named(String name, SymbolTable symbols) {
+    private @Nullable Subject named(String name) {
         if (symbols.partitions().containsKey(name)) {
             return new Subject.OfTopic(name);
         }

@@ -3,8 +3,8 @@
 /// Read in this order:
 ///
 /// 1. [LessonLibrary]: the files in a folder of lessons, in each language.
-/// 2. [ObjectSchema]: which objects and fields a lesson file has. [SchemaFields] checks one object
-///    with it, and [Schema] generates the schema for editors from it.
+/// 2. [ObjectSchema]: which objects and fields a lesson file has. With it [SchemaFields] reads one
+///    object, [FieldWriter] writes one, and [Schema] generates the schema for editors.
 /// 3. [LessonReader] and its parts [StepReader], [ActionReader] and [ViewDirectiveReader]: from
 ///    JSON to a lesson.
 /// 4. [LessonValidator]: checks any file in the folder; [LessonLinter] finds probable mistakes.

@@ -64,6 +64,22 @@ public sealed interface Json {
         };
     }
 
+    /// The list in a field of this object; empty if it is no object or has no such list.
+    default List<Json> itemsOf(String field) {
+        return this instanceof Obj(At _, var fields)
+                        && fields.get(field) instanceof Field(At _, Arr(At _, var items))
+                ? items
+                : List.of();
+    }
+
+    /// The mistake that a file has this value in place of another kind.
+    ///
+    /// @param expected for example `a list in brackets`
+    default LessonFileException isNot(String source, String expected) {
+        return new LessonFileException(
+                source, at(), "found " + describe() + ", expected " + expected);
+    }
+
     /// Also reads comments, a comma after the last entry, and invisible characters ([TypedText]).
     ///
     /// @throws LessonFileException if the text is not valid JSON or exceeds one of the limits above

@@ -17,12 +17,15 @@ public final class SpellingSuggestion {
     /// The end of an error message about a wrong name: `; did you mean "narrate"?`, or, when no
     /// allowed name is similar, all of them: `; allowed: ask, narrate`.
     public static String hint(String found, Collection<String> allowed) {
-        if (allowed.isEmpty()) {
-            return "";
-        }
-        return to(found, allowed)
-                .map(near -> "; did you mean \"" + near + "\"?")
-                .orElseGet(() -> "; allowed: " + String.join(", ", allowed));
+        String guess = guess(found, allowed);
+        return guess.isEmpty() && !allowed.isEmpty()
+                ? "; allowed: " + String.join(", ", allowed)
+                : guess;
+    }
+
+    /// Like [#hint] for names that are too many to list: empty if none is similar.
+    public static String guess(String found, Collection<String> allowed) {
+        return to(found, allowed).map(near -> "; did you mean \"" + near + "\"?").orElse("");
     }
 
     /// The most similar allowed name, if any is similar.

@@ -105,7 +105,7 @@ public final class ActionExecutor {
                 symbols.keys().addAll(plan.keys());
             }
         }
-        return new ActionReader(LINE).read(json, symbols);
+        return ActionReader.read(LINE, json, symbols);
     }
 
     /// Runs an action and adds it to the log.
