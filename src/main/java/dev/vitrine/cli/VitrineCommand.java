@@ -44,6 +44,7 @@ import java.util.concurrent.Callable;
             Play.class,
             ListLessons.class,
             Validate.class,
+            WritePhrases.class,
             Rehearse.class,
             Handout.class,
             Answers.class,

@@ -75,10 +75,8 @@ public final class ReasonText {
                     Message.of("broker %s has caught up to offset %s", broker, offset);
             case Reason.FollowersFellBehind(List<Integer> brokers, long _) ->
                     Message.of(
-                            brokers.size() == 1
-                                    ? "broker %s has not caught up for"
-                                    : "brokers %s have not caught up for",
-                            ids(brokers));
+                            "{2$broker|brokers} %s {2$has|have} not caught up for",
+                            ids(brokers), brokers.size());
 
             case Reason.LeaderResigned(int leader) ->
                     Message.of("node %s gave up the lead", leader);
@@ -126,11 +124,7 @@ public final class ReasonText {
                                     : message);
             case Reason.TopicGone _ -> Message.of("the topic was deleted");
             case Reason.TopicAdded(int partitions) ->
-                    Message.of(
-                            partitions == 1
-                                    ? "the topic is new, with %s partition"
-                                    : "the topic is new, with %s partitions",
-                            partitions);
+                    Message.of("the topic is new, with %s {partition|partitions}", partitions);
             case Reason.TopicRecreated _ -> Message.of("the topic was deleted and created again");
             case Reason.RacksChanged _ -> Message.of("its replicas are in other racks");
             case Reason.DeletionRequested _ -> Message.of("deleted by request");

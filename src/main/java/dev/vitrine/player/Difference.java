@@ -8,7 +8,6 @@ import dev.vitrine.projection.snapshot.Subject;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// Something that is not as the lesson's script has left it.
 ///
@@ -16,26 +15,17 @@ import java.util.stream.Collectors;
 /// @param repairs the actions that restore it
 record Difference(Kind kind, Subject subject, boolean isController, List<Action> repairs) {
     enum Kind {
-        GONE(
-                english("%s is not running, and this step needs it."),
-                english("%s are not running, and this step needs them.")),
-        PAUSED(
-                english("%s is paused, and this step needs it."),
-                english("%s are paused, and this step needs them.")),
-        STOPPED_MESSAGES(
-                english("Messages are stopped on their way, and this step needs them."),
-                english("Messages are stopped on their way, and this step needs them.")),
+        GONE(english("%s {2$is|are} not running, and this step needs {2$it|them}.")),
+        PAUSED(english("%s {2$is|are} paused, and this step needs {2$it|them}.")),
+        STOPPED_MESSAGES(english("Messages are stopped on their way, and this step needs them.")),
         /// It runs, but the script has stopped it or has never started it.
-        UNEXPECTED(
-                english("This step only works without %s."),
-                english("This step only works without %s."));
+        UNEXPECTED(english("This step only works without %s."));
 
-        private final String ofOne;
-        private final String ofSome;
+        /// Its values are the names and how many they are.
+        private final String sentence;
 
-        Kind(String ofOne, String ofSome) {
-            this.ofOne = ofOne;
-            this.ofSome = ofSome;
+        Kind(String sentence) {
+            this.sentence = sentence;
         }
     }
 
@@ -49,10 +39,7 @@ record Difference(Kind kind, Subject subject, boolean isController, List<Action>
                             .map(each -> each.name())
                             .toList();
             if (!names.isEmpty()) {
-                sentences.add(
-                        say(
-                                names.size() == 1 ? kind.ofOne : kind.ofSome,
-                                names.stream().collect(Collectors.joining(", "))));
+                sentences.add(say(kind.sentence, String.join(", ", names), names.size()));
             }
         }
         return String.join(" ", sentences);

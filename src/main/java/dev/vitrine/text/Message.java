@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /// A text that has no language yet: an English template and its values.
 ///
@@ -59,22 +58,13 @@ public record Message(String template, List<Object> values) {
         return template.isEmpty();
     }
 
-    /// The text in a language.
-    ///
-    /// @param translation gives the template in that language for an English one
-    public String in(UnaryOperator<String> translation) {
-        Object[] said = values.toArray();
-        for (int i = 0; i < said.length; i++) {
-            if (said[i] instanceof Message part) {
-                said[i] = part.in(translation);
-            }
-        }
-        return Texts.fill(translation.apply(template), said);
+    public String in(Language language) {
+        return language.say(template, values.toArray());
     }
 
     /// The text in English.
     @Override
     public String toString() {
-        return in(UnaryOperator.identity());
+        return in(Language.ENGLISH);
     }
 }

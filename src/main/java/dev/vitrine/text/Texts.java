@@ -2,7 +2,6 @@ package dev.vitrine.text;
 
 import org.jspecify.annotations.Nullable;
 
-import java.text.DecimalFormatSymbols;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -13,7 +12,7 @@ import java.util.function.UnaryOperator;
 ///
 /// ```java
 /// new Button(say("Pause"));
-/// say(count == 1 ? "%s record" : "%s records", count);
+/// say("%s {record|records}", count);
 /// ```
 ///
 /// The file `phrases.json` of a language maps each English text to its translation. A translation
@@ -32,8 +31,9 @@ public final class Texts {
     ///
     /// @param english has a placeholder `%s` for each value
     public static String say(String english, @Nullable Object... values) {
-        String text = SAID.computeIfAbsent(english, key -> new String(language.translate(key)));
-        return values.length == 0 ? text : fill(text, values);
+        return values.length == 0
+                ? SAID.computeIfAbsent(english, key -> new String(language.say(key)))
+                : language.say(english, values);
     }
 
     /// The same text. Marks one that is translated later, where [#say] gets it from a constant.
@@ -43,7 +43,7 @@ public final class Texts {
 
     /// A message in the language of the window.
     public static String say(Message message) {
-        return message.in(language::translate);
+        return message.in(language);
     }
 
     public static Language language() {
@@ -56,7 +56,7 @@ public final class Texts {
 
     /// The character before the decimals of a number.
     public static char decimalPoint() {
-        return DecimalFormatSymbols.getInstance(locale()).getDecimalSeparator();
+        return language.decimalPoint();
     }
 
     /// Changes the language of all texts from now on.
@@ -72,30 +72,5 @@ public final class Texts {
             String english = shown.get(text);
             return english == null ? text : say(english);
         };
-    }
-
-    /// Puts values in the place of `%s`, `%d` or `%1$s`.
-    public static String fill(String text, @Nullable Object... values) {
-        StringBuilder filled = new StringBuilder(text.length() + 16 * values.length);
-        int next = 0;
-        int from = 0;
-        for (int at = text.indexOf('%'); at >= 0; at = text.indexOf('%', from)) {
-            filled.append(text, from, at);
-            int end = at + 1;
-            while (end < text.length() && Character.isDigit(text.charAt(end))) {
-                end++;
-            }
-            boolean numbered = end > at + 1 && end < text.length() && text.charAt(end) == '$';
-            int value = numbered ? Integer.parseInt(text, at + 1, end, 10) - 1 : next;
-            int kind = numbered ? end + 1 : at + 1;
-            boolean isPlace =
-                    kind < text.length()
-                            && (text.charAt(kind) == 's' || text.charAt(kind) == 'd')
-                            && value < values.length;
-            filled.append(isPlace ? values[value] : "%");
-            next += isPlace && !numbered ? 1 : 0;
-            from = isPlace ? kind + 1 : at + 1;
-        }
-        return filled.append(text, from, text.length()).toString();
     }
 }

@@ -124,6 +124,23 @@ final class SavedFilesTest {
     }
 
     @Test
+    void translatorGetsAllTextsOfTheWindowInANewFile() throws IOException {
+        Path french = folder.resolve("fr").resolve("phrases.json");
+
+        assertThat(run("phrases", french + "")).isZero();
+        String translated =
+                Files.readString(french).replace("\"Close\" : \"\"", "\"Close\" : \"Fermer\"");
+        Files.writeString(french, translated);
+
+        assertThat(new LessonLibrary(folder, "fr").phrases().say("Close")).isEqualTo("Fermer");
+        assertThat(run("validate", french + "")).isZero();
+        assertThat(out.toString())
+                .contains("a translation of 1 text", "does not translate \"Pause\"");
+        assertThat(run("phrases", french + "")).isNotZero();
+        assertThat(french).content(UTF_8).isEqualTo(translated);
+    }
+
+    @Test
     void emptyTranslationIsMissing() throws IOException {
         Path lesson = Files.writeString(folder.resolve("mine.json"), LESSON);
         Path french = Files.createDirectory(folder.resolve("fr")).resolve("mine.json");

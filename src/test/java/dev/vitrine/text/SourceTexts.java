@@ -45,14 +45,10 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
     private static final Set<String> TRANSLATING =
             Set.of("say", "english", "Texts.say", "Message.of");
 
-    /// The methods of `NumberFormats` that translate a noun and its plural.
-    private static final Set<String> COUNTING =
-            Set.of("count", "noun", "NumberFormats.count", "NumberFormats.noun");
-
     /// Calls whose texts nobody sees in the window: logs, names of styles and files, comparisons.
     private static final Pattern UNSEEN =
             Pattern.compile(
-                    "(?s)LOG\\..*|Texts\\.fill|Invariant\\.check|.*[Ss]tyle.*|Pattern\\.compile|.*ofPattern|.*\\."
+                    "(?s)LOG\\..*|String\\.format|Invariant\\.check|.*[Ss]tyle.*|Pattern\\.compile|.*ofPattern|.*\\."
                         + "(setId|equals|startsWith|endsWith|matches|replace|replaceAll|split"
                         + "|getProperty|resolve|setAttribute)");
 
@@ -133,13 +129,6 @@ record SourceTexts(Map<String, String> translatable, List<String> bare) {
                 }
                 values.stream().skip(1).forEach(value -> scan(value, null));
                 return null;
-            }
-            if (COUNTING.contains(method) && values.size() == 2) {
-                for (String noun : choices(values.getLast())) {
-                    translatable.putIfAbsent(noun, place(call));
-                    translatable.putIfAbsent(noun + "s", place(call));
-                }
-                return scan(values.getFirst(), null);
             }
             boolean before = isUnseen;
             scan(call.getMethodSelect(), null);

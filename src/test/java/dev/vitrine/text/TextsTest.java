@@ -8,12 +8,12 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.model.Limits;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
 
 final class TextsTest {
     private static final Path CODE = Path.of("src/main/java/dev/vitrine");
-    private static final Path PHRASES = Path.of("scenarios/phrases.json");
+    private static final Path GERMAN = Path.of("src/main/resources/dev/vitrine/text/de.json");
 
     /// Sources whose texts nobody reads in the window: files, style sheets and commands.
     private static final Set<String> UNSEEN =
@@ -73,8 +73,8 @@ final class TextsTest {
         assertThat(FxmlTexts.read().bare()).as("texts without %%").containsOnly("Vitrine");
     }
 
-    @Test
-    void fileListsEveryTextWithItsClass() throws IOException {
+    /// The English texts, each with the class or file that has it.
+    private static Map<String, String> texts() throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
         for (String folder : List.of("lesson/challenge", "player", "ui", "run")) {
             add(texts, SourceTexts.in(CODE.resolve(folder)));
@@ -89,7 +89,7 @@ final class TextsTest {
             texts.putIfAbsent(limit.beyond(), "limits.txt");
         }
 
-        assertListed(PHRASES, texts);
+        return texts;
     }
 
     private static void add(Map<String, String> texts, SourceTexts found) {
@@ -97,37 +97,44 @@ final class TextsTest {
                 .forEach((text, place) -> texts.putIfAbsent(text, place.split("\\.")[0]));
     }
 
-    /// `mvn test -Dtest=TextsTest -Dphrases=write` writes the file.
-    private static void assertListed(Path file, Map<String, String> texts) throws IOException {
+    /// `-Dphrases=write` removes the texts that are gone, and adds the new ones without a
+    /// translation.
+    @Test
+    void germanTranslatesAllTextsAndNoOthers() throws IOException {
+        Map<String, String> texts = texts();
+        texts.put(Language.PLURAL_RULES, "Language");
+        Map<String, String> german = read(GERMAN);
         if ("write".equals(System.getProperty("phrases"))) {
+            german.keySet().retainAll(texts.keySet());
+            texts.keySet().forEach(text -> german.putIfAbsent(text, ""));
             DefaultPrettyPrinter lines =
                     new DefaultPrettyPrinter(
                                     Separators.createDefaultInstance()
                                             .withObjectFieldValueSpacing(Separators.Spacing.AFTER))
                             .withObjectIndenter(new DefaultIndenter("  ", "\n"));
-            Files.writeString(file, JSON.writer(lines).writeValueAsString(texts) + "\n");
+            Files.writeString(GERMAN, JSON.writer(lines).writeValueAsString(german) + "\n");
         }
-        assertThat(read(file))
-                .as("mvn test -Dtest=TextsTest -Dphrases=write writes %s anew", file)
-                .isEqualTo(texts);
+
+        assertThat(
+                        texts.entrySet().stream()
+                                .filter(text -> german.getOrDefault(text.getKey(), "").isEmpty()))
+                .as("texts that %s does not translate", GERMAN)
+                .isEmpty();
+        assertThat(german.keySet().stream().filter(text -> !texts.containsKey(text)))
+                .as("translations in %s of texts that are gone", GERMAN)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0 records", "1, 1 record", "21, 21 records", "9092, 9092 records"})
+    void englishHasTwoPluralFormsAndNumbersHaveNoSeparator(long count, String text) {
+        assertThat(Message.of("%s {record|records}", count)).hasToString(text);
     }
 
     @Test
-    void everyLanguageTranslatesAllTextsAndNoOthers() throws IOException {
-        String name = "phrases.json";
-        Set<String> texts = read(PHRASES.resolveSibling(name)).keySet();
-        for (String language : LessonLibrary.shipped("en").languages()) {
-            if (!language.equals("en")) {
-                Path file = PHRASES.resolveSibling(language).resolve(name);
-                Set<String> there = read(file).keySet();
-                assertThat(texts.stream().filter(text -> !there.contains(text)))
-                        .as("texts that %s does not translate", file)
-                        .isEmpty();
-                assertThat(there.stream().filter(text -> !texts.contains(text)))
-                        .as("translations in %s of texts that are gone", file)
-                        .isEmpty();
-            }
-        }
+    void pluralFormCanFollowAValueThatIsNotShown() {
+        assertThat(Texts.say("{2$Broker|Brokers} %s", "2, 3", 2)).isEqualTo("Brokers 2, 3");
+        assertThat(Texts.say("{2$Broker|Brokers} %s", "2", 1)).isEqualTo("Broker 2");
     }
 
     @Test

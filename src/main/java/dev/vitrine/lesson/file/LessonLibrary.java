@@ -33,9 +33,7 @@ import java.util.stream.Stream;
 /// scenarios/course.json            their order
 ///           kill-the-leader.json   a lesson, in English
 ///           de/kill-the-leader.json   its texts in German
-///           phrases.json           the texts of the window, and where the code has them
-///           de/phrases.json        the texts of the window in German
-///           sentences.json         sentences about events; de/sentences.json translates them
+///           fr/phrases.json        the texts of the window in a language of the user
 ///           template.json          what a new lesson begins with
 ///           welcome.json           what the window shows first
 ///           glossary.json          the terms that lessons introduce
@@ -297,7 +295,7 @@ public final class LessonLibrary {
     ///
     /// @throws LessonFileException if a file with the translations has a mistake
     public Language phrases() {
-        Map<String, String> all = new LinkedHashMap<>();
+        Map<String, String> all = new LinkedHashMap<>(Phrases.shipped(language));
         for (String name : List.of(Phrases.SENTENCES, Phrases.FILE)) {
             translated(folder.resolve(name), Phrases::read).ifPresent(all::putAll);
         }

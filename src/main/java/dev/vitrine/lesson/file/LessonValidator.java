@@ -49,7 +49,10 @@ public final class LessonValidator {
         Path original = folder.resolveSibling(source);
         if (LessonLibrary.isLanguage(folder) && Phrases.isOne(source)) {
             Phrases.read(translationName(), text);
-            return translation(text, names(Json.parse(source, LessonReader.textOf(original))));
+            Json.At start = Json.parse(translationName(), text).at();
+            Map<String, Json.At> english = new LinkedHashMap<>();
+            Phrases.english().forEach(each -> english.put(each, start));
+            return translation(text, english);
         }
         if (source.equals(LessonLibrary.WORDS)) {
             boolean isTranslation = LessonLibrary.isLanguage(folder);
@@ -124,12 +127,16 @@ public final class LessonValidator {
             object.fields()
                     .forEach((sentence, field) -> {
                         if (!english.containsKey(sentence)) {
-                            warn(there, field.nameAt(), source + " has no such text");
+                            warn(
+                                    there,
+                                    field.nameAt(),
+                                    (Phrases.isOne(source) ? "the window" : source)
+                                            + " has no such text");
                         }
                     });
         }
         english.forEach((sentence, at) -> {
-            if (!texts.containsKey(sentence)) {
+            if (!texts.containsKey(sentence) && !source.equals(Phrases.SENTENCES)) {
                 warn(source, at, there + " does not translate \"" + sentence + "\"");
             }
         });

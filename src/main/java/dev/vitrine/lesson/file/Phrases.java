@@ -1,26 +1,63 @@
 package dev.vitrine.lesson.file;
 
+import static dev.vitrine.text.Texts.english;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.text.Language;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Reads a file that translates texts of the window.
-final class Phrases {
+/// The translations of the window's texts. German is a resource. A folder of lessons can add a
+/// language, or change single texts, with a file in the folder of that language.
+public final class Phrases {
     /// The name of the file in the folder of each language.
     static final String FILE = "phrases.json";
 
-    /// A second file of the same form, for sentences about events.
+    /// Earlier versions had a second file of the same form, for sentences about events.
     static final String SENTENCES = "sentences.json";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// A placeholder in a text.
     private static final Pattern PLACE = Pattern.compile("%(?:\\d\\$)?[sd]");
 
     private Phrases() {}
+
+    /// The translations that are part of the application; none for most languages.
+    static Map<String, String> shipped(String language) {
+        String name = Locale.forLanguageTag(language).getLanguage() + ".json";
+        try (InputStream file = Language.class.getResourceAsStream(name)) {
+            return file == null ? Map.of() : JSON.readValue(file, new TypeReference<>() {});
+        } catch (IOException e) {
+            throw new UncheckedIOException(name + " cannot be read", e);
+        }
+    }
+
+    /// All English texts of the window. `TextsTest` keeps the German table complete.
+    public static Set<String> english() {
+        return shipped("de").keySet();
+    }
+
+    /// A file with all English texts, and an empty translation for each.
+    public static String untranslated() throws IOException {
+        ObjectNode texts = JSON.createObjectNode();
+        english().forEach(text -> texts.put(text, ""));
+        return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(texts) + "\n";
+    }
 
     /// @return the translations by the English text
     /// @throws LessonFileException if the file has a mistake, or a translation has other
@@ -42,6 +79,16 @@ final class Phrases {
     }
 
     private static void check(String english, String translated, String source, Json.Field field) {
+        if (english.equals(Language.PLURAL_RULES) && !translated.equals(english)) {
+            try {
+                Language.of("en", Map.of(english, translated));
+            } catch (IllegalArgumentException e) {
+                throw new LessonFileException(
+                        source,
+                        field.value().at(),
+                        "expected plural rules like \"one: i = 1; few: i = 2..4\"");
+            }
+        }
         List<String> places = places(english);
         List<String> there = places(translated);
         if (!there.equals(places) && !there.stream().sorted().toList().equals(numbered(places))) {

@@ -148,13 +148,9 @@ final class ReplicaCauses implements Copyable {
                 Kind.LOSS,
                 new Subject.OfPartition(e.topic(), e.partition()),
                 Message.of(
-                        count == 1
-                                ? "%s acknowledged record of %s in %s is lost, from offset %s"
-                                : "%s acknowledged records of %s in %s are lost, from offset %s",
-                        count,
-                        e.client(),
-                        id,
-                        e.baseOffset()),
+                        "%s acknowledged {record|records} of %s in %s {1$is|are} lost, from offset"
+                                + " %s",
+                        count, e.client(), id, e.baseOffset()),
                 Reason.NONE,
                 truncation == ClusterChange.UNKNOWN
                         ? changes.newest(new ChangeKey.LeaderElected(id))

@@ -272,9 +272,8 @@ public final class ShortCause {
         };
     }
 
-    private static String seconds(long ms) {
-        BigDecimal seconds = BigDecimal.valueOf(ms, 3).stripTrailingZeros();
-        return seconds.toPlainString();
+    private static BigDecimal seconds(long ms) {
+        return BigDecimal.valueOf(ms, 3).stripTrailingZeros();
     }
 
     // ---- groups --------------------------------------------------------------------------------

@@ -80,13 +80,8 @@ public final class GroupsFold implements Copyable {
                     settled ? Severity.GOOD : Severity.WARNING,
                     new Subject.OfGroup(event.group()),
                     Message.of(
-                            size == 1
-                                    ? "group %s: %s, generation %s, %s member"
-                                    : "group %s: %s, generation %s, %s members",
-                            event.group(),
-                            step.state(),
-                            event.generation(),
-                            size));
+                            "group %s: %s, generation %s, %s {member|members}",
+                            event.group(), step.state(), event.generation(), size));
         }
     }
 

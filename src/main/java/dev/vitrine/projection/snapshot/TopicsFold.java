@@ -353,7 +353,7 @@ public final class TopicsFold implements Copyable {
     }
 
     private static Message count(long records) {
-        return Message.of(records == 1 ? "%s record" : "%s records", records);
+        return Message.of("%s {record|records}", records);
     }
 
     private void change(String topicName, int number, int node, Consumer<ReplicaFold> change) {

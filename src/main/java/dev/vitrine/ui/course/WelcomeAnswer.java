@@ -134,10 +134,7 @@ final class WelcomeAnswer {
     }
 
     private String someDown(List<PartitionView> partitions) {
-        String who =
-                down.size() == 1
-                        ? say("Broker %s is down.", down.getFirst())
-                        : say("Brokers %s are down.", list(down));
+        String who = say("{2$Broker|Brokers} %s {2$is|are} down.", list(down), down.size());
         return who + " " + leaders(partitions);
     }
 

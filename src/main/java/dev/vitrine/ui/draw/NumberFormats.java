@@ -31,18 +31,6 @@ public final class NumberFormats {
         return text.toString();
     }
 
-    /// A number with its noun: `1 record`, `1 041 records`.
-    ///
-    /// @param noun in the singular; its plural ends in s
-    public static String count(long number, String noun) {
-        return grouped(number) + " " + noun(number, noun);
-    }
-
-    /// The noun alone, where its number stands elsewhere.
-    public static String noun(long number, String noun) {
-        return say(number == 1 ? noun : noun + "s");
-    }
-
     /// Minutes and seconds: `01:41`, `01:41.8`, `01:41.812`.
     ///
     /// @param decimals of a second, at most 3

@@ -47,11 +47,6 @@ final class ChecksBox extends VBox {
             getChildren().add(PanelParts.text(sign + check.text()));
         }
         int held = model.heldProperty().get();
-        getChildren()
-                .add(
-                        PanelParts.text(
-                                held == 1
-                                        ? say("1 fact held so far.")
-                                        : say("%d facts held so far.", held)));
+        getChildren().add(PanelParts.text(say("%d {fact|facts} held so far.", held)));
     }
 }

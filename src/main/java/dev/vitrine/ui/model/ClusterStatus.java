@@ -134,7 +134,7 @@ public record ClusterStatus(
         return new ClusterStatus(
                 Trouble.of(
                         violated,
-                        say("%s violated", NumberFormats.count(violated, "check")),
+                        say("%s {check|checks} violated", NumberFormats.grouped(violated)),
                         say(" violated"),
                         say("An invariant was violated. Click for details.")),
                 Trouble.of(
@@ -215,7 +215,7 @@ public record ClusterStatus(
     private static Trouble missing(Map<String, String> topics) {
         return Trouble.of(
                 topics.size(),
-                say("%s missing", NumberFormats.count(topics.size(), "topic")),
+                say("%s {topic|topics} missing", NumberFormats.grouped(topics.size())),
                 say(" missing"),
                 topics.entrySet().stream()
                         .map(topic ->

@@ -3,7 +3,6 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.OperatingSystem;
-import dev.vitrine.text.Texts;
 
 import java.util.List;
 
@@ -22,37 +21,39 @@ public final class CommandLines {
         return List.of(
                 new Line(
                         say("kcat: list brokers and topics"),
-                        Texts.fill("kcat -b %s -L", bootstrap)),
-                new Line(say("kcat: produce"), Texts.fill("kcat -b %s -t %s -P", bootstrap, topic)),
+                        String.format("kcat -b %s -L", bootstrap)),
+                new Line(
+                        say("kcat: produce"),
+                        String.format("kcat -b %s -t %s -P", bootstrap, topic)),
                 new Line(
                         say("kcat: consume"),
-                        Texts.fill("kcat -b %s -t %s -C -o beginning", bootstrap, topic)),
+                        String.format("kcat -b %s -t %s -C -o beginning", bootstrap, topic)),
                 new Line(
                         say("kcat: consume in a group"),
-                        Texts.fill("kcat -b %s -G outside %s", bootstrap, topic)),
+                        String.format("kcat -b %s -G outside %s", bootstrap, topic)),
                 new Line(
                         say("Kafka: list topics"),
-                        Texts.fill(
+                        String.format(
                                 "kafka-topics.%s --bootstrap-server %s --list", ending, bootstrap)),
                 new Line(
                         say("Kafka: describe the topic"),
-                        Texts.fill(
+                        String.format(
                                 "kafka-topics.%s --bootstrap-server %s --describe --topic %s",
                                 ending, bootstrap, topic)),
                 new Line(
                         say("Kafka: produce"),
-                        Texts.fill(
+                        String.format(
                                 "kafka-console-producer.%s --bootstrap-server %s --topic %s",
                                 ending, bootstrap, topic)),
                 new Line(
                         say("Kafka: consume"),
-                        Texts.fill(
+                        String.format(
                                 "kafka-console-consumer.%s --bootstrap-server %s --topic %s"
                                         + " --from-beginning",
                                 ending, bootstrap, topic)),
                 new Line(
                         say("Kafka: describe groups"),
-                        Texts.fill(
+                        String.format(
                                 "kafka-consumer-groups.%s --bootstrap-server %s --describe"
                                         + " --all-groups",
                                 ending, bootstrap)));

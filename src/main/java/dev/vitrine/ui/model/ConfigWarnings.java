@@ -182,7 +182,7 @@ public record ConfigWarnings(Snapshot snapshot, Map<String, String> brokerSettin
         if (idle > 0 && group.state() == GroupState.STABLE) {
             findings.add(
                     new Finding(
-                            NumberFormats.count(idle, "idle member"),
+                            say("%s {idle member|idle members}", NumberFormats.grouped(idle)),
                             say(
                                     "The group has more members than partitions. Only one member"
                                             + " can read a partition.")));

@@ -16,19 +16,20 @@ public final class IncidentText {
     public static String of(Incident incident) {
         long count = incident.count();
         return switch (incident.kind()) {
-            case BROKERS_DOWN -> say("%s down", NumberFormats.count(count, "broker"));
-            case LEADERLESS -> say("%s without a leader", NumberFormats.count(count, "partition"));
+            case BROKERS_DOWN -> say("%s {broker|brokers} down", NumberFormats.grouped(count));
+            case LEADERLESS ->
+                    say("%s {partition|partitions} without a leader", NumberFormats.grouped(count));
             case UNDER_REPLICATED -> say("%s under-replicated", NumberFormats.grouped(count));
             case REBALANCE_LOOP ->
                     say(
-                            "%s: %s in %s",
+                            "%s: %s {rebalance|rebalances} in %s",
                             name(incident.about()),
-                            NumberFormats.count(count, "rebalance"),
+                            NumberFormats.grouped(count),
                             NumberFormats.duration(incident.withinMs()));
             case GROWING_LAG ->
                     say(
-                            "%s falls behind: %s, growing",
-                            name(incident.about()), NumberFormats.count(count, "record"));
+                            "%s falls behind: %s {record|records}, growing",
+                            name(incident.about()), NumberFormats.grouped(count));
         };
     }
 

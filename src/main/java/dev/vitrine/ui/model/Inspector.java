@@ -248,7 +248,9 @@ record Inspector(
                         Detail.of(
                                 say("Preferred replica"),
                                 say("broker %s", broker),
-                                NumberFormats.count(partitions, "partition"))));
+                                say(
+                                        "%s {partition|partitions}",
+                                        NumberFormats.grouped(partitions)))));
         List<List<String>> links = client.links().stream().map(Inspector::link).toList();
         ClientMetadataInspector beliefs = new ClientMetadataInspector(snapshot, nowMs);
         Inspection told =
@@ -272,7 +274,7 @@ record Inspector(
     }
 
     private static Detail records(String name, long count) {
-        return Detail.of(name, NumberFormats.grouped(count), NumberFormats.noun(count, "record"));
+        return Detail.of(name, NumberFormats.grouped(count), say("{1$record|records}", count));
     }
 
     private static List<String> link(Link link) {

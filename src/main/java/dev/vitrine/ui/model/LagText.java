@@ -28,7 +28,9 @@ public final class LagText {
         }
         return uncommitted == 0
                 ? ""
-                : say("no offset committed for %s", NumberFormats.count(uncommitted, "partition"));
+                : say(
+                        "no offset committed for %s {partition|partitions}",
+                        NumberFormats.grouped(uncommitted));
     }
 
     /// `lag 12`, `lag –, no offset committed yet`

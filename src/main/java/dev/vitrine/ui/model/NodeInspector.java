@@ -98,7 +98,7 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
                 Detail.of(
                         say("Leads"),
                         Integer.toString(leads),
-                        NumberFormats.noun(leads, "partition")));
+                        say("{1$partition|partitions}", leads)));
         details.add(
                 new Detail(
                         say("Follows"),

@@ -57,9 +57,8 @@ record PartitionInspector(
                             view.suppressedBatches() == 0
                                     ? ""
                                     : say(
-                                            "%s ignored",
-                                            NumberFormats.count(
-                                                    view.suppressedBatches(), "duplicate"))));
+                                            "%s {duplicate|duplicates} ignored",
+                                            NumberFormats.grouped(view.suppressedBatches()))));
         }
         String minimum =
                 owner.configs()

@@ -221,7 +221,9 @@ public final class FilmBar extends ResponsiveRow implements HiddenParts {
         long pictures = plan.pictures();
         boolean tooMany = plan.rejection().isPresent();
         count.setText(
-                say(tooMany ? "%s: too many" : "%s", NumberFormats.count(pictures, "picture")));
+                say(
+                        tooMany ? "%s: too many" : "%s",
+                        say("%s {picture|pictures}", NumberFormats.grouped(pictures))));
         count.getStyleClass().setAll("label", tooMany ? "v-tone-bad" : Styles.MUTED);
         time.markSpan(fromMs, toMs);
         fit();

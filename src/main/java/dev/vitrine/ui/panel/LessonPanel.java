@@ -230,12 +230,7 @@ public final class LessonPanel extends VBox {
         if (runs && model.heldProperty().get() > 0) {
             int held = model.heldProperty().get();
             column.getChildren()
-                    .add(
-                            PanelParts.text(
-                                    held == 1
-                                            ? say("1 fact held so far.")
-                                            : say("%d facts held so far.", held),
-                                    Styles.MUTED));
+                    .add(PanelParts.text(say("%d {fact|facts} held so far.", held), Styles.MUTED));
         }
         Button leave = new Button(say(runs ? "Leave" : "Return to free play"));
         leave.setId("leave-lesson");

@@ -51,7 +51,7 @@ public final class RunFiles {
     }
 
     public void save() {
-        save(say("Run of %s", NumberFormats.count(travel.recording().size(), "event")));
+        save(say("Run of %s {event|events}", NumberFormats.grouped(travel.recording().size())));
     }
 
     /// @param title is shown when the file is opened

@@ -181,19 +181,13 @@ final class BrokerCards {
     private void summary(NodeView node, Box card, double x, double y, Ink ground) {
         List<PartitionView> here = content.rowsOn(node.id());
         long leaders = here.stream().filter(each -> each.leader() == node.id()).count();
-        String lead =
-                say(leaders == 1 ? "%s leader" : "%s leaders", NumberFormats.grouped(leaders));
+        String lead = say("%s {leader|leaders}", NumberFormats.grouped(leaders));
         long followers = here.size() - leaders;
-        String follow =
-                say(
-                        followers == 1 ? "%s follower" : "%s followers",
-                        NumberFormats.grouped(followers));
+        String follow = say("%s {follower|followers}", NumberFormats.grouped(followers));
         String words =
                 node.isUp()
                         ? lead + " · " + follow
-                        : say(
-                                here.size() == 1 ? "%s offline replica" : "%s offline replicas",
-                                NumberFormats.grouped(here.size()));
+                        : say("%s offline {replica|replicas}", NumberFormats.grouped(here.size()));
         double room = card.right() - padding() - x;
         if (node.isUp() && drawing.width(words, TextStyle.SMALL) > room) {
             words = lead;

@@ -265,7 +265,7 @@ final class GroupCards {
         long idle = group.members().stream().filter(each -> each.assignment().isEmpty()).count();
         String words =
                 say(
-                        members == 1 ? "%s member%s%s" : "%s members%s%s",
+                        "%s {member|members}%s%s",
                         NumberFormats.grouped(members),
                         idle == 0 ? "" : say(" · %s idle", NumberFormats.grouped(idle)),
                         withLag ? say(" · lag %s", LagText.total(group.lags())) : "");

@@ -104,7 +104,7 @@ record HeldFrames(
     }
 
     private static String messages(long count) {
-        return say(count == 1 ? "%s message" : "%s messages", count);
+        return say("%s {message|messages}", count);
     }
 
     void draw(DrawingBuilder drawing, DrawingInput input, StageOptions options) {

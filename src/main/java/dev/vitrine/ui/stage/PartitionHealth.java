@@ -81,10 +81,7 @@ enum PartitionHealth {
 
     /// The text that counts the partitions that do not fit.
     static String rest(long troubled, long healthy) {
-        String well =
-                say(
-                        healthy == 1 ? "%s healthy partition" : "%s healthy partitions",
-                        NumberFormats.grouped(healthy));
+        String well = say("%s healthy {partition|partitions}", NumberFormats.grouped(healthy));
         if (troubled == 0) {
             return "+ " + well;
         }

@@ -13,16 +13,11 @@ final class RecordNoun {
     /// The nouns of the shipped lessons. A language file can add others.
     static final List<String> SHIPPED =
             List.of(
-                    english("order"),
-                    english("orders"),
-                    english("payment"),
-                    english("payments"),
-                    english("photo"),
-                    english("photos"),
-                    english("price"),
-                    english("prices"),
-                    english("record"),
-                    english("records"));
+                    english("{1$order|orders}"),
+                    english("{1$payment|payments}"),
+                    english("{1$photo|photos}"),
+                    english("{1$price|prices}"),
+                    english("{1$record|records}"));
 
     private RecordNoun() {}
 
@@ -32,9 +27,11 @@ final class RecordNoun {
         Map<String, String> translations = Texts.language().translations();
         boolean isPlural = topic.length() > 2 && topic.endsWith("s") && !topic.endsWith("ss");
         String noun =
-                isPlural && (translations.isEmpty() || translations.containsKey(topic))
-                        ? topic
-                        : "records";
-        return say(count == 1 ? noun.substring(0, noun.length() - 1) : noun);
+                isPlural ? "{1$" + topic.substring(0, topic.length() - 1) + "|" + topic + "}" : "";
+        boolean isKnown =
+                translations.isEmpty()
+                        || translations.containsKey(noun)
+                        || translations.containsKey(topic);
+        return say(isPlural && isKnown ? noun : "{1$record|records}", count);
     }
 }

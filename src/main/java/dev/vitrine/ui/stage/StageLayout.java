@@ -148,13 +148,13 @@ public final class StageLayout implements DrawingSource {
         }
         String brokers =
                 say(
-                        "The stage: %s, %s down",
-                        NumberFormats.count(counts.brokers(), "broker"), counts.brokersDown());
+                        "The stage: %s {broker|brokers}, %s down",
+                        NumberFormats.grouped(counts.brokers()), counts.brokersDown());
         return options.isLesson()
                 ? brokers
                 : say(
-                        "%s, %s under-replicated",
-                        brokers, NumberFormats.count(counts.underReplicated(), "partition"));
+                        "%s, %s {partition|partitions} under-replicated",
+                        brokers, NumberFormats.grouped(counts.underReplicated()));
     }
 
     @Override

@@ -245,7 +245,7 @@ final class ShortCauseTest extends EventsByHand {
         assertThat(ShortCause.of(projector.snapshot()))
                 .map(found -> say(found.text()))
                 .contains(
-                        "Broker 1 hat sich 0.9 s lang nicht gemeldet, deshalb ist jetzt Broker 2"
+                        "Broker 1 hat sich 0,9 s lang nicht gemeldet, deshalb ist jetzt Broker 2"
                                 + " der Leader von orders-0.");
     }
 }

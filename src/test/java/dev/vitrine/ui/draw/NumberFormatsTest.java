@@ -1,14 +1,16 @@
 package dev.vitrine.ui.draw;
 
+import static dev.vitrine.text.Texts.say;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
 final class NumberFormatsTest {
     @Test
-    void onlyOneIsSingular() {
-        assertThat(NumberFormats.count(0, "record")).isEqualTo("0 records");
-        assertThat(NumberFormats.count(1, "record")).isEqualTo("1 record");
-        assertThat(NumberFormats.count(1_041, "record")).isEqualTo("1\u2009041 records");
+    void groupedNumberChoosesItsPluralForm() {
+        assertThat(say("%s {record|records}", NumberFormats.grouped(1))).isEqualTo("1 record");
+        assertThat(say("%s {record|records}", NumberFormats.grouped(1_041)))
+                .isEqualTo("1\u2009041 records");
     }
 }

@@ -380,7 +380,7 @@ public final class ChartsView implements View {
                                         ? "at least %s%s"
                                         : "%s%s",
                                 more,
-                                say(more == 1 ? " more group" : " more groups"));
+                                say(" more {1$group|groups}", more));
         return new Chart(
                 "lag",
                 say("Consumer lag, records"),

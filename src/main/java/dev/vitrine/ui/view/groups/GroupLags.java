@@ -90,9 +90,7 @@ final class GroupLags {
                 shown.stream().allMatch(series -> now(series) == Lag.UNKNOWN)
                         ? say("no offset committed yet")
                         : say(
-                                most == 1
-                                        ? "full height: %s record · last %s s"
-                                        : "full height: %s records · last %s s",
+                                "full height: %s {record|records} · last %s s",
                                 NumberFormats.grouped(most),
                                 samples * GroupHistory.LAG_SAMPLE_MS / 1_000);
         drawing.label(

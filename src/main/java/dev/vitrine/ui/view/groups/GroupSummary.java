@@ -159,7 +159,7 @@ final class GroupSummary {
         if (left == 0) {
             return;
         }
-        String also = say(left == 1 ? "other group" : "other groups");
+        String also = say("other {1$group|groups}", left);
         double x = from + drawing.width(also, TextStyle.SMALL) + 8;
         if (x + CHIP_MIN <= box.right()) {
             drawing.label(from, y, also, TextStyle.SMALL, Ink.MUTED, GROUND);
@@ -252,7 +252,7 @@ final class GroupSummary {
             words.add(say("coordinator: broker %s", group.coordinator()));
         }
         int size = group.members().size();
-        words.add(say(size == 1 ? "%s member" : "%s members", size));
+        words.add(say("%s {member|members}", size));
         return words;
     }
 

@@ -37,12 +37,9 @@ final class LogExplanations {
             remarks.add(
                     new Remark(
                             say(
-                                    gaps == 1
-                                            ? "%s is empty here: compaction keeps only the last"
-                                                    + " record of each key."
-                                            : "%s are empty here: compaction keeps only the last"
-                                                    + " record of each key.",
-                                    NumberFormats.count(gaps, "offset")),
+                                    "%s {offset|offsets} {is|are} empty here: compaction keeps only"
+                                            + " the last record of each key.",
+                                    NumberFormats.grouped(gaps)),
                             false));
         }
         return remarks.subList(0, Math.min(MAX, remarks.size()));
@@ -61,10 +58,9 @@ final class LogExplanations {
         StringBuilder words =
                 new StringBuilder(
                         say(
-                                records == 1
-                                        ? "%s was acknowledged%s and then lost: offset %s%s."
-                                        : "%s were acknowledged%s and then lost: offsets %s%s.",
-                                NumberFormats.count(records, "record"),
+                                "%s {record|records} {was|were} acknowledged%s and then lost:"
+                                        + " {1$offset|offsets} %s%s.",
+                                NumberFormats.grouped(records),
                                 acks(snapshot, comparison.partition().id().topic()),
                                 offsets,
                                 epoch < 0 ? "" : say(" of epoch %s", epoch)));
@@ -83,13 +79,9 @@ final class LogExplanations {
                                                         + " %s.",
                                                 now)
                                         : say(
-                                                taken == 1
-                                                        ? " %s of their offsets now hold another"
-                                                                + " record of epoch %s."
-                                                        : " %s of their offsets now hold other"
-                                                                + " records of epoch %s.",
-                                                NumberFormats.grouped(taken),
-                                                now));
+                                                " %s of their offsets now hold {another"
+                                                        + " record|other records} of epoch %s.",
+                                                NumberFormats.grouped(taken), now));
             }
         }
         remarks.add(new Remark(words.toString(), true));
@@ -141,21 +133,15 @@ final class LogExplanations {
                 remarks.add(
                         new Remark(
                                 say(
-                                        count == 1
-                                                ? row.up()
-                                                        ? "Broker %s has %s that the leader does"
-                                                                + " not have: it will be cut off."
-                                                        : "Broker %s has %s that the leader does"
-                                                              + " not have: it will be cut off when"
-                                                              + " it restarts."
-                                                : row.up()
-                                                        ? "Broker %s has %s that the leader does"
-                                                                + " not have: they will be cut off."
-                                                        : "Broker %s has %s that the leader does"
-                                                                + " not have: they will be cut off"
-                                                                + " when it restarts.",
+                                        row.up()
+                                                ? "Broker %s has %s {record|records} that the"
+                                                        + " leader does not have: {it|they} will be"
+                                                        + " cut off."
+                                                : "Broker %s has %s {record|records} that the"
+                                                        + " leader does not have: {it|they} will be"
+                                                        + " cut off when it restarts.",
                                         row.node(),
-                                        NumberFormats.count(count, "record")),
+                                        NumberFormats.grouped(count)),
                                 false));
             }
         }
@@ -177,17 +163,12 @@ final class LogExplanations {
             remarks.add(
                     new Remark(
                             say(
-                                    open == 1
-                                            ? "%s is not committed: %s"
-                                            : "%s are not committed: %s",
-                                    NumberFormats.count(open, "record"),
+                                    "%s {record|records} {is|are} not committed: %s",
+                                    NumberFormats.grouped(open),
                                     say(
-                                            waited.size() == 1
-                                                    ? "%s is in sync but has not fetched up to the"
-                                                            + " end."
-                                                    : "%s are in sync but have not fetched up to"
-                                                            + " the end.",
-                                            String.join(say(" and "), waited))),
+                                            "%s {2$is|are} in sync but {2$has|have} not fetched up"
+                                                    + " to the end.",
+                                            String.join(say(" and "), waited), waited.size())),
                             false));
         }
     }

@@ -24,7 +24,7 @@ record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitio
         String name = producer.name();
         Subject about = new Subject.OfClient(name);
         long pending = producer.produced() == null ? 0 : producer.produced().pending();
-        String records = NumberFormats.count(pending, "record");
+        String records = say("%s {record|records}", NumberFormats.grouped(pending));
         List<Wait> reasons = reasons(producer);
         if (reasons.isEmpty() && pending > 0) {
             reasons = slow(producer);
