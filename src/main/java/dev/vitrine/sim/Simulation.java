@@ -5,10 +5,10 @@ import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.checks.CoverageCounts;
 import dev.vitrine.sim.checks.Invariants;
 import dev.vitrine.sim.clients.AdminTask;
+import dev.vitrine.sim.clients.ClientContext;
 import dev.vitrine.sim.clients.MemberChurn;
 import dev.vitrine.sim.clients.SimAdmin;
 import dev.vitrine.sim.clients.SimClassicMember;
@@ -129,9 +129,7 @@ public final class Simulation {
         addNodes();
         this.admin = addAdmin();
         addClients();
-        this.transactional =
-                new TransactionalClients(
-                        world, options, invariants.ledger(), this::addClient, CLIENT_TIMEOUT_MS);
+        this.transactional = new TransactionalClients(world, options, this::addClient);
         readers.addAll(transactional.readers());
         this.nemesis =
                 new Nemesis(
@@ -353,10 +351,14 @@ public final class Simulation {
         };
     }
 
-    private Machine addClient(Function<Environment, SimClient> client) {
+    private Machine addClient(Function<ClientContext, SimClient> client) {
         int id = lastClient++;
-        return world.add(
-                id, new Programs.ClientProgram(client), new SimDisk(world.stream("disk", id)));
+        var program = new Programs.ClientProgram(env -> client.apply(context(env)));
+        return world.add(id, program, new SimDisk(world.stream("disk", id)));
+    }
+
+    private ClientContext context(Environment env) {
+        return new ClientContext(env, invariants.ledger(), options.brokers(), CLIENT_TIMEOUT_MS);
     }
 
     private Machine addAdmin() {
@@ -369,74 +371,41 @@ public final class Simulation {
                             (short) topic.replicas(),
                             topic.configs()));
         }
-        return addClient(env ->
-                new SimAdmin(
-                        env, invariants.ledger(), options.brokers(), tasks, CLIENT_TIMEOUT_MS));
+        return addClient(context -> new SimAdmin(context, tasks));
     }
 
     private void addClients() {
-        ClientPromises promises = invariants.ledger();
-        List<Integer> brokers = options.brokers();
         List<TopicPartition> topicPartitions = options.topicPartitions();
         for (int i = 0; i < options.producers().size(); i++) {
             int number = i;
             ProducerBehaviour behaviour = options.producers().get(i);
             producers.add(
-                    addClient(env ->
-                            new SimProducer(
-                                    number,
-                                    env,
-                                    promises,
-                                    brokers,
-                                    topicPartitions,
-                                    behaviour,
-                                    CLIENT_TIMEOUT_MS)));
+                    addClient(context ->
+                            new SimProducer(number, context, topicPartitions, behaviour)));
         }
         for (int i = 0; i < options.readers(); i++) {
             String name = "reader-" + i;
             readers.add(
-                    addClient(env ->
+                    addClient(context ->
                             new SimConsumer(
-                                    name,
-                                    env,
-                                    promises,
-                                    brokers,
-                                    topicPartitions,
-                                    options.fetch(),
-                                    false,
-                                    CLIENT_TIMEOUT_MS)));
+                                    name, context, topicPartitions, options.fetch(), false)));
         }
         for (Options.Group group : options.groups()) {
             for (int i = 0; i < group.members(); i++) {
                 String name = group.name() + "-" + i;
                 boolean consumer = i < group.consumers();
-                members.add(addClient(env -> member(name, group, consumer, env)));
+                members.add(addClient(context -> member(name, group, consumer, context)));
             }
         }
     }
 
-    private SimMember member(String name, Options.Group group, boolean consumer, Environment env) {
-        ClientPromises promises = invariants.ledger();
-        List<Integer> brokers = options.brokers();
+    private SimMember member(
+            String name, Options.Group group, boolean consumer, ClientContext context) {
         List<TopicPartition> topicPartitions = options.topicPartitions();
         return consumer
                 ? new SimConsumerMember(
-                        name,
-                        group.name(),
-                        env,
-                        promises,
-                        brokers,
-                        topicPartitions,
-                        group.behaviour(),
-                        CLIENT_TIMEOUT_MS)
+                        name, group.name(), context, topicPartitions, group.behaviour())
                 : new SimClassicMember(
-                        name,
-                        group.name(),
-                        env,
-                        promises,
-                        brokers,
-                        topicPartitions,
-                        group.behaviour(),
-                        CLIENT_TIMEOUT_MS);
+                        name, group.name(), context, topicPartitions, group.behaviour());
     }
 }

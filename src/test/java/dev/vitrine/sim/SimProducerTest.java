@@ -12,6 +12,7 @@ import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.checks.ClusterView;
 import dev.vitrine.sim.checks.CommittedLogs;
 import dev.vitrine.sim.checks.CoverageCounts;
+import dev.vitrine.sim.clients.ClientContext;
 import dev.vitrine.sim.clients.SimProducer;
 import dev.vitrine.sim.world.Machine;
 import dev.vitrine.sim.world.Network;
@@ -90,12 +91,9 @@ final class SimProducerTest {
                         new Programs.ClientProgram(env ->
                                 new SimProducer(
                                         0,
-                                        env,
-                                        promises,
-                                        List.of(1),
+                                        new ClientContext(env, promises, List.of(1), 500),
                                         List.of(PLACE),
-                                        behaviour,
-                                        500)),
+                                        behaviour)),
                         new SimDisk(world.stream("disk", CLIENT)));
         client.start();
         client.input(node -> ((SimProducer) node).stopProducing());

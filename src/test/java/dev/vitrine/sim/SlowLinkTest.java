@@ -11,6 +11,7 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.sim.checks.ClusterView;
 import dev.vitrine.sim.checks.Invariants;
 import dev.vitrine.sim.clients.AdminTask;
+import dev.vitrine.sim.clients.ClientContext;
 import dev.vitrine.sim.clients.SimAdmin;
 import dev.vitrine.sim.clients.SimClient;
 import dev.vitrine.sim.clients.SimProducer;
@@ -70,26 +71,17 @@ final class SlowLinkTest {
                 1_000,
                 env ->
                         new SimAdmin(
-                                env,
-                                invariants.ledger(),
-                                NODES,
+                                context(env),
                                 List.of(
                                         new AdminTask.CreateTopic(
-                                                PLACE.topic(), 1, (short) 3, Map.of())),
-                                TIMEOUT_MS));
+                                                PLACE.topic(), 1, (short) 3, Map.of()))));
         await(partition -> partition.isr().size() == 3);
         var behaviour = new ProducerBehaviour((short) -1, true, 1, 8, 5, false, 13, TIMEOUT_MS);
-        client(
-                1_001,
-                env ->
-                        new SimProducer(
-                                0,
-                                env,
-                                invariants.ledger(),
-                                NODES,
-                                List.of(PLACE),
-                                behaviour,
-                                TIMEOUT_MS));
+        client(1_001, env -> new SimProducer(0, context(env), List.of(PLACE), behaviour));
+    }
+
+    private ClientContext context(Environment env) {
+        return new ClientContext(env, invariants.ledger(), NODES, TIMEOUT_MS);
     }
 
     private SimDisk disk(int id) {

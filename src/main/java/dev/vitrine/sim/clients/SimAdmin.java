@@ -1,8 +1,5 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
-import dev.vitrine.sim.checks.ClientPromises;
-
 import org.apache.kafka.common.protocol.ApiMessage;
 
 import java.util.ArrayDeque;
@@ -16,13 +13,8 @@ public final class SimAdmin extends SimClient {
     private boolean asks;
     private long notBeforeMs;
 
-    public SimAdmin(
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
-            List<AdminTask> tasks,
-            long requestTimeoutMs) {
-        super("admin", env, promises, brokers, List.of(), requestTimeoutMs);
+    public SimAdmin(ClientContext context, List<AdminTask> tasks) {
+        super("admin", context, List.of());
         this.tasks = new ArrayDeque<>(tasks);
     }
 

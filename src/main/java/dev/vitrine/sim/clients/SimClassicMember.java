@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.world.Options.MemberBehaviour;
 
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -44,13 +42,10 @@ public class SimClassicMember extends SimMember {
     public SimClassicMember(
             String name,
             String group,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             List<TopicPartition> subscribed,
-            MemberBehaviour behaviour,
-            long requestTimeoutMs) {
-        super(name, group, env, promises, brokers, subscribed, behaviour, requestTimeoutMs);
+            MemberBehaviour behaviour) {
+        super(name, group, context, subscribed, behaviour);
     }
 
     @Override

@@ -104,19 +104,17 @@ public abstract class SimClient implements Node {
 
     /// @param brokers the brokers for its first request
     /// @param topics the topics that it needs metadata for
-    SimClient(
-            String name,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
-            List<String> topics,
-            long requestTimeoutMs) {
+    SimClient(String name, ClientContext context, List<String> topics) {
         this.name = name;
-        this.env = env;
-        this.promises = promises;
-        this.brokers = brokers;
+        this.env = context.env();
+        this.promises = context.promises();
+        this.brokers = context.brokers();
         this.topics = new ArrayList<>(topics);
-        this.requestTimeoutMs = requestTimeoutMs;
+        this.requestTimeoutMs = context.requestTimeoutMs();
+    }
+
+    static List<String> topicsOf(List<TopicPartition> partitions) {
+        return partitions.stream().map(TopicPartition::topic).distinct().toList();
     }
 
     /// Sends the requests that are due.

@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.world.Options.FetchBehaviour;
 
 import java.util.List;
@@ -16,20 +14,11 @@ public final class SimConsumer extends SimClient {
 
     public SimConsumer(
             String name,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             List<TopicPartition> topicPartitions,
             FetchBehaviour behaviour,
-            boolean committedOnly,
-            long requestTimeoutMs) {
-        super(
-                name,
-                env,
-                promises,
-                brokers,
-                topicPartitions.stream().map(TopicPartition::topic).distinct().toList(),
-                requestTimeoutMs);
+            boolean committedOnly) {
+        super(name, context, topicsOf(topicPartitions));
         this.committedOnly = committedOnly;
         fetches = new FetchLoop(this, behaviour);
         Map<TopicPartition, Long> startOffsets = new TreeMap<>();

@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.world.Options.MemberBehaviour;
 
 import org.apache.kafka.common.Uuid;
@@ -48,13 +46,10 @@ public final class SimConsumerMember extends SimMember {
     public SimConsumerMember(
             String name,
             String group,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             List<TopicPartition> subscribed,
-            MemberBehaviour behaviour,
-            long requestTimeoutMs) {
-        super(name, group, env, promises, brokers, subscribed, behaviour, requestTimeoutMs);
+            MemberBehaviour behaviour) {
+        super(name, group, context, subscribed, behaviour);
         begin();
     }
 
@@ -166,8 +161,7 @@ public final class SimConsumerMember extends SimMember {
                         .setMemberEpoch(generation);
         if (sendsAll) {
             body.setRebalanceTimeoutMs(behaviour.rebalanceTimeoutMs())
-                    .setSubscribedTopicNames(
-                            subscribed.stream().map(TopicPartition::topic).distinct().toList());
+                    .setSubscribedTopicNames(topicsOf(subscribed));
         }
         if (sendsAll || ownedChanged) {
             body.setTopicPartitions(partitions());

@@ -1,6 +1,5 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.world.Options.MemberBehaviour;
@@ -68,19 +67,10 @@ public abstract class SimMember extends SimClient {
     SimMember(
             String name,
             String group,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             List<TopicPartition> subscribed,
-            MemberBehaviour behaviour,
-            long requestTimeoutMs) {
-        super(
-                name,
-                env,
-                promises,
-                brokers,
-                subscribed.stream().map(TopicPartition::topic).distinct().toList(),
-                requestTimeoutMs);
+            MemberBehaviour behaviour) {
+        super(name, context, topicsOf(subscribed));
         this.group = group;
         this.subscribed = subscribed;
         this.behaviour = behaviour;

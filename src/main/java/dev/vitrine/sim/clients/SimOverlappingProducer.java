@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.checks.OverlappingOffsets;
 import dev.vitrine.sim.checks.TransactionPlan;
 import dev.vitrine.sim.world.TransactionOptions.TransactionBehaviour;
@@ -30,13 +28,10 @@ final class SimOverlappingProducer extends SimClient
     SimOverlappingProducer(
             String name,
             int number,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             TopicPartition partition,
-            TransactionBehaviour behaviour,
-            long requestTimeoutMs) {
-        super(name, env, promises, brokers, List.of(partition.topic()), requestTimeoutMs);
+            TransactionBehaviour behaviour) {
+        super(name, context, List.of(partition.topic()));
         this.partition = partition;
         this.transactions = new TransactionLoop(this, number, name, behaviour, this);
         this.offsets = new StableOffsets(this, OverlappingOffsets.GROUP, List.of(partition));

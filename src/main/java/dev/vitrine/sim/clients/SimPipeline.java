@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.checks.TransactionPlan;
 import dev.vitrine.sim.world.Options.FetchBehaviour;
 import dev.vitrine.sim.world.TransactionOptions.TransactionBehaviour;
@@ -40,24 +38,12 @@ public final class SimPipeline extends SimClient
             String name,
             int number,
             String transactionalId,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             List<TopicPartition> inputs,
             List<TopicPartition> outputs,
             FetchBehaviour fetch,
-            TransactionBehaviour behaviour,
-            long requestTimeoutMs) {
-        super(
-                name,
-                env,
-                promises,
-                brokers,
-                Stream.concat(inputs.stream(), outputs.stream())
-                        .map(TopicPartition::topic)
-                        .distinct()
-                        .toList(),
-                requestTimeoutMs);
+            TransactionBehaviour behaviour) {
+        super(name, context, topicsOf(Stream.concat(inputs.stream(), outputs.stream()).toList()));
         this.group = GROUP + transactionalId;
         this.inputs = inputs;
         this.outputs = outputs;

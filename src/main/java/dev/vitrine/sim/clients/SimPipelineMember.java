@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.checks.TransactionPlan;
 import dev.vitrine.sim.world.Options.FetchBehaviour;
 import dev.vitrine.sim.world.Options.MemberBehaviour;
@@ -33,20 +31,15 @@ final class SimPipelineMember extends SimClassicMember
             String name,
             int number,
             String group,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             List<TopicPartition> inputs,
             List<TopicPartition> outputs,
             FetchBehaviour fetch,
-            TransactionBehaviour behaviour,
-            long requestTimeoutMs) {
+            TransactionBehaviour behaviour) {
         super(
                 name,
                 group,
-                env,
-                promises,
-                brokers,
+                context,
                 inputs,
                 new MemberBehaviour(
                         false,
@@ -54,8 +47,7 @@ final class SimPipelineMember extends SimClassicMember
                         REBALANCE_TIMEOUT_MS,
                         SESSION_TIMEOUT_MS / 4,
                         0,
-                        fetch),
-                requestTimeoutMs);
+                        fetch));
         this.outputs = outputs;
         writesTo(TransactionOptions.RESULTS);
         this.transactions = new TransactionLoop(this, number, name, behaviour, this);

@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.checks.KnownLeader;
 import dev.vitrine.sim.checks.RecordIds;
 import dev.vitrine.sim.world.Options.ProducerBehaviour;
@@ -82,19 +80,10 @@ public final class SimProducer extends SimClient {
 
     public SimProducer(
             int number,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             List<TopicPartition> targets,
-            ProducerBehaviour behaviour,
-            long requestTimeoutMs) {
-        super(
-                "producer-" + number,
-                env,
-                promises,
-                brokers,
-                targets.stream().map(TopicPartition::topic).distinct().toList(),
-                requestTimeoutMs);
+            ProducerBehaviour behaviour) {
+        super("producer-" + number, context, topicsOf(targets));
         this.number = number;
         this.behaviour = behaviour;
         this.targets = targets;

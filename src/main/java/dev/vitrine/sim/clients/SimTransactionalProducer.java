@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.checks.TransactionPlan;
 import dev.vitrine.sim.world.TransactionOptions.TransactionBehaviour;
 
@@ -34,19 +32,10 @@ final class SimTransactionalProducer extends SimClient
             String name,
             int number,
             String transactionalId,
-            Environment env,
-            ClientPromises promises,
-            List<Integer> brokers,
+            ClientContext context,
             List<TopicPartition> targets,
-            TransactionBehaviour behaviour,
-            long requestTimeoutMs) {
-        super(
-                name,
-                env,
-                promises,
-                brokers,
-                targets.stream().map(TopicPartition::topic).distinct().toList(),
-                requestTimeoutMs);
+            TransactionBehaviour behaviour) {
+        super(name, context, topicsOf(targets));
         this.targets = targets;
         this.probe = new TransactionPlan(List.of(new TreeSet<>(targets)), null, true);
         this.transactions = new TransactionLoop(this, number, transactionalId, behaviour, this);

@@ -1,8 +1,6 @@
 package dev.vitrine.sim.clients;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.sim.checks.ClientPromises;
 import dev.vitrine.sim.world.Machine;
 import dev.vitrine.sim.world.Options;
 import dev.vitrine.sim.world.TransactionOptions;
@@ -17,12 +15,10 @@ import java.util.function.Function;
 /// The producers and pipelines of a run that write transactions, and the readers of committed
 /// transactions.
 public final class TransactionalClients {
-    /// The first number of a transactional producer in [ClientPromises].
+    /// The first number of a transactional producer in `ClientPromises`.
     private static final int NUMBERS_FROM = 100;
 
     private final Options options;
-    private final ClientPromises promises;
-    private final long requestTimeoutMs;
     private final List<Machine> readers = new ArrayList<>();
     private final List<Machine> writers = new ArrayList<>();
 
@@ -35,17 +31,13 @@ public final class TransactionalClients {
     public TransactionalClients(
             World world,
             Options options,
-            ClientPromises promises,
-            Function<Function<Environment, SimClient>, Machine> add,
-            long requestTimeoutMs) {
+            Function<Function<ClientContext, SimClient>, Machine> add) {
         this.options = options;
-        this.promises = promises;
-        this.requestTimeoutMs = requestTimeoutMs;
         for (TransactionOptions.Session session : options.transactions().sessions()) {
             for (int i = 0; i < session.clients(); i++) {
                 String name = session.name() + "-" + i;
                 int number = NUMBERS_FROM + writers.size();
-                Machine writer = add.apply(env -> writer(name, number, session, env));
+                Machine writer = add.apply(context -> writer(name, number, session, context));
                 writers.add(writer);
                 if (i == 0
                         || session.kind() == TransactionOptions.Kind.GROUP
@@ -57,71 +49,56 @@ public final class TransactionalClients {
         for (int i = 0; i < options.transactions().readers(); i++) {
             String name = "committed-reader-" + i;
             readers.add(
-                    add.apply(env ->
+                    add.apply(context ->
                             new SimConsumer(
                                     name,
-                                    env,
-                                    promises,
-                                    options.brokers(),
+                                    context,
                                     options.topicPartitions(),
                                     options.fetch(),
-                                    true,
-                                    requestTimeoutMs)));
+                                    true)));
         }
         this.crashes =
                 new ClientCrashes(world, writers, options.transactions().crashIntervalMsMax());
     }
 
     private SimClient writer(
-            String name, int number, TransactionOptions.Session session, Environment env) {
+            String name, int number, TransactionOptions.Session session, ClientContext context) {
         return switch (session.kind()) {
             case PRODUCER ->
                     new SimTransactionalProducer(
                             name,
                             number,
                             session.name(),
-                            env,
-                            promises,
-                            options.brokers(),
+                            context,
                             options.topicPartitions(),
-                            session.behaviour(),
-                            requestTimeoutMs);
+                            session.behaviour());
             case PIPELINE ->
                     new SimPipeline(
                             name,
                             number,
                             session.name(),
-                            env,
-                            promises,
-                            options.brokers(),
+                            context,
                             partitions(false),
                             partitions(true),
                             options.fetch(),
-                            session.behaviour(),
-                            requestTimeoutMs);
+                            session.behaviour());
             case GROUP ->
                     new SimPipelineMember(
                             name,
                             number,
                             SimPipeline.GROUP + session.name(),
-                            env,
-                            promises,
-                            options.brokers(),
+                            context,
                             partitions(false),
                             partitions(true),
                             options.fetch(),
-                            session.behaviour(),
-                            requestTimeoutMs);
+                            session.behaviour());
             case OVERLAPPING ->
                     new SimOverlappingProducer(
                             name,
                             number,
-                            env,
-                            promises,
-                            options.brokers(),
+                            context,
                             partitions(false).getFirst(),
-                            session.behaviour(),
-                            requestTimeoutMs);
+                            session.behaviour());
         };
     }
 
