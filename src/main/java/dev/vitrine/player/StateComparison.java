@@ -78,13 +78,10 @@ public final class StateComparison {
 
     private static List<Expression> conditions(Snapshot then, boolean isHolding) {
         List<Expression> all = new ArrayList<>();
-        for (NodeView node : then.nodes()) {
-            Expression up = call(Function.UP, computed(node.id()));
-            all.add(node.isUp() ? up : new Expression.Not(up));
-        }
+        then.nodes().forEach(node -> all.add(upOrDown(node)));
         // The records of outside clients do not exist this time, so nobody can read them.
         Set<String> fromOutside = topicsFromOutside(then);
-        for (PartitionView view : partitions(then)) {
+        for (PartitionView view : then.partitionsOfUsers()) {
             all.add(equal(ofPartition(Function.LEADER, view.id()), view.leader()));
             all.add(equal(ofPartition(Function.ISR, view.id()), view.isr()));
             for (ReplicaView log : view.logs()) {
@@ -117,12 +114,22 @@ public final class StateComparison {
                                 client.consumed().consumed()));
             }
         }
-        // The number of held frames depends on repeated requests. While time is paused, all frames
-        // wait.
-        if (then.traffic().held() > 0 && !then.traffic().paused()) {
+        if (holdsFrames(then)) {
             all.add(atLeast(call(Function.HELD), 1));
         }
         return all;
+    }
+
+    /// The condition that a node is up or down, as it is in a snapshot.
+    public static Expression upOrDown(NodeView node) {
+        Expression up = call(Function.UP, computed(node.id()));
+        return node.isUp() ? up : new Expression.Not(up);
+    }
+
+    /// Whether a fault holds frames. Their number depends on repeated requests. While time is
+    /// paused, all frames wait.
+    public static boolean holdsFrames(Snapshot snapshot) {
+        return snapshot.traffic().held() > 0 && !snapshot.traffic().paused();
     }
 
     /// The log of a node that is down may have a record more or less.
@@ -132,28 +139,11 @@ public final class StateComparison {
     }
 
     /// Topics with records from outside clients, even if those clients are gone.
-    private static Set<String> topicsFromOutside(Snapshot snapshot) {
+    public static Set<String> topicsFromOutside(Snapshot snapshot) {
         return snapshot.topics().stream()
                 .filter(TopicView::isFedFromOutside)
                 .map(TopicView::name)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /// The partitions of all topics that are not internal.
-    public static List<PartitionView> partitions(Snapshot snapshot) {
-        return snapshot.topics().stream()
-                .filter(topic -> !topic.internal())
-                .flatMap(topic -> topic.partitions().stream())
-                .toList();
-    }
-
-    /// The end offset of a partition: that of the leader's log, or of the longest log if there is
-    /// no leader.
-    public static long logEnd(PartitionView view) {
-        ReplicaView ofLeader = view.log(view.leader());
-        return ofLeader != null
-                ? ofLeader.logEndOffset()
-                : view.logs().stream().mapToLong(ReplicaView::logEndOffset).max().orElse(0);
     }
 
     // ---- sentences -----------------------------------------------------------------------------
@@ -176,7 +166,7 @@ public final class StateComparison {
         for (String topic : fromOutside) {
             all.add("The records that outside clients wrote to " + topic + " are missing.");
         }
-        for (PartitionView was : partitions(then)) {
+        for (PartitionView was : then.partitionsOfUsers()) {
             PartitionView is = now.partition(was.id().topic(), was.id().partition());
             if (is != null) {
                 addPartition(all, was, is, fromOutside.contains(was.id().topic()));
@@ -222,12 +212,12 @@ public final class StateComparison {
                             listed(is.isr()),
                             listed(was.isr())));
         }
-        if (!isFromOutside && logEnd(was) != logEnd(is)) {
+        if (!isFromOutside && was.logEnd() != is.logEnd()) {
             all.add(
                     difference(
                             "The log of " + id + " ends at",
-                            Long.toString(logEnd(is)),
-                            Long.toString(logEnd(was))));
+                            Long.toString(is.logEnd()),
+                            Long.toString(was.logEnd())));
         }
         if (was.leaderEpoch() != is.leaderEpoch()) {
             all.add(

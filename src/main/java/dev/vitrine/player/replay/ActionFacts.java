@@ -2,10 +2,12 @@ package dev.vitrine.player.replay;
 
 import static dev.vitrine.lesson.expression.Conditions.atLeast;
 import static dev.vitrine.lesson.expression.Conditions.call;
-import static dev.vitrine.lesson.expression.Conditions.computed;
 import static dev.vitrine.lesson.expression.Conditions.equal;
 import static dev.vitrine.lesson.expression.Conditions.ofName;
 import static dev.vitrine.lesson.expression.Conditions.ofPartition;
+import static dev.vitrine.player.StateComparison.holdsFrames;
+import static dev.vitrine.player.StateComparison.topicsFromOutside;
+import static dev.vitrine.player.StateComparison.upOrDown;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
@@ -13,7 +15,6 @@ import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.expression.Conditions;
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.Function;
-import dev.vitrine.player.StateComparison;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -26,6 +27,7 @@ import dev.vitrine.workload.NewOffsets;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +71,7 @@ final class ActionFacts {
         addPartitions(facts, before, after);
         addClient(facts, action, after);
         addGroups(facts, action, before, after);
-        if (before.traffic().held() == 0 && isHolding(after)) {
+        if (before.traffic().held() == 0 && holdsFrames(after)) {
             facts.add(new Fact("Messages are held.", atLeast(call(Function.HELD), 1)));
         }
         return facts;
@@ -99,11 +101,7 @@ final class ActionFacts {
             NodeView was = before.node(node.id());
             if (was == null || was.isUp() != node.isUp()) {
                 String name = (node.broker() ? "Broker " : "Controller ") + node.id();
-                Expression up = call(Function.UP, computed(node.id()));
-                facts.add(
-                        node.isUp()
-                                ? new Fact(name + " runs.", up)
-                                : new Fact(name + " is down.", new Expression.Not(up)));
+                facts.add(new Fact(name + (node.isUp() ? " runs." : " is down."), upOrDown(node)));
             }
         }
     }
@@ -141,7 +139,7 @@ final class ActionFacts {
         List<Fact> leaders = new ArrayList<>();
         List<Fact> moved = new ArrayList<>();
         List<Fact> inSync = new ArrayList<>();
-        for (PartitionView is : StateComparison.partitions(after)) {
+        for (PartitionView is : after.partitionsOfUsers()) {
             TopicPartition id = is.id();
             PartitionView was = before.partition(id.topic(), id.partition());
             if (was == null) {
@@ -208,26 +206,17 @@ final class ActionFacts {
                                     + " stored.",
                             atLeast(ofName(Function.ACKNOWLEDGED, name), stored)));
         }
-        boolean isAlone = client.topics().stream().noneMatch(topic -> isFromOutside(after, topic));
+        boolean isAlone = Collections.disjoint(topicsFromOutside(after), client.topics());
         if (client.consumed() != null
                 && client.consumed().consumed() > 0
                 && isAlone
-                && !isHolding(after)) {
+                && !holdsFrames(after)) {
             long read = client.consumed().consumed();
             facts.add(
                     new Fact(
                             name + " has read at least " + Quantity.of(read, "record") + ".",
                             atLeast(ofName(Function.CONSUMED, name), read)));
         }
-    }
-
-    private static boolean isFromOutside(Snapshot snapshot, String name) {
-        TopicView topic = snapshot.topic(name);
-        return topic != null && topic.isFedFromOutside();
-    }
-
-    private static boolean isHolding(Snapshot snapshot) {
-        return snapshot.traffic().held() > 0 && !snapshot.traffic().paused();
     }
 
     // ---- groups --------------------------------------------------------------------------------
@@ -273,10 +262,11 @@ final class ActionFacts {
         String name = group.name();
         Map<TopicPartition, Progress> now = progress(group);
         Map<TopicPartition, Progress> was = earlier == null ? Map.of() : progress(earlier);
+        Set<String> fromOutside = topicsFromOutside(after);
         boolean isKnown =
                 !now.isEmpty()
-                        && !isHolding(after)
-                        && now.keySet().stream().noneMatch(id -> isFromOutside(after, id.topic()))
+                        && !holdsFrames(after)
+                        && now.keySet().stream().noneMatch(id -> fromOutside.contains(id.topic()))
                         && now.values().stream().noneMatch(each -> each.committed < 0);
         long lag = now.values().stream().mapToLong(Progress::lag).sum();
         boolean isIdle =

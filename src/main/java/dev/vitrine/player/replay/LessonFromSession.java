@@ -35,8 +35,6 @@ public final class LessonFromSession {
     private static final String WATCH =
             "Watch what each step does to leaders, in-sync replicas and logs.";
 
-    private static final String FACT = "The cluster is in the state that was recorded.";
-
     private LessonFromSession() {}
 
     /// @param level as [Lesson#level]
@@ -134,7 +132,8 @@ public final class LessonFromSession {
     /// A step whose effect was not recorded has no facts, because the next action came at once.
     private static Step withFacts(Step step, List<ActionFacts.Fact> effects) {
         List<Expectation> facts = new ArrayList<>();
-        step.expectations().forEach(recorded -> facts.add(fact(FACT, recorded.condition())));
+        step.expectations()
+                .forEach(recorded -> facts.add(fact(recorded.text(), recorded.condition())));
         if (!facts.isEmpty()) {
             effects.stream()
                     .limit(Math.max(0, ObjectSchema.ITEMS_MAX - facts.size()))

@@ -2,7 +2,6 @@ package dev.vitrine.player.replay;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
-import dev.vitrine.player.StateComparison;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -132,7 +131,7 @@ final class ProducerReplay {
             missing.put(busiest, (long) LessonProducer.SEND_MAX);
         }
         for (PartitionView view : topic.partitions()) {
-            long end = StateComparison.logEnd(view);
+            long end = view.logEnd();
             long from = endOffsets.getOrDefault(view.id(), 0L);
             long space = end - from - markers(view, from);
             endOffsets.put(view.id(), end);

@@ -314,6 +314,14 @@ public record Snapshot(
             }
             return logs.stream().mapToLong(ReplicaView::highWatermark).max().orElse(0);
         }
+
+        /// The end of the leader's log; of the longest log while nobody leads.
+        public long logEnd() {
+            ReplicaView ofLeader = log(leader);
+            return ofLeader != null
+                    ? ofLeader.logEndOffset()
+                    : logs.stream().mapToLong(ReplicaView::logEndOffset).max().orElse(0);
+        }
     }
 
     /// One replica of a partition, as its node reported it. It does not change after the node's
@@ -810,6 +818,14 @@ public record Snapshot(
             all.addAll(topic.partitions());
         }
         return all;
+    }
+
+    /// The partitions of all topics that are not internal.
+    public List<PartitionView> partitionsOfUsers() {
+        return topics.stream()
+                .filter(topic -> !topic.internal())
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
     }
 
     /// Broker nodes whose process does not run.

@@ -43,11 +43,7 @@ final class WelcomeAnswer {
     ///
     /// @return empty until a broker has been down
     Optional<Text> take(Snapshot now) {
-        List<PartitionView> partitions =
-                now.topics().stream()
-                        .filter(topic -> !topic.internal())
-                        .flatMap(topic -> topic.partitions().stream())
-                        .toList();
+        List<PartitionView> partitions = now.partitionsOfUsers();
         follow(now, partitions);
         return hasBegun ? Optional.of(text(now, partitions)) : Optional.empty();
     }

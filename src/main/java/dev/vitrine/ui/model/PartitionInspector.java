@@ -6,7 +6,6 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.ui.draw.NumberFormats;
@@ -48,7 +47,7 @@ record PartitionInspector(
                         say("High watermark"),
                         NumberFormats.grouped(view.highWatermark()),
                         say("on all in-sync replicas")));
-        details.add(Detail.of(say("Log end"), NumberFormats.grouped(logEnd(view))));
+        details.add(Detail.of(say("Log end"), NumberFormats.grouped(view.logEnd())));
         if (view.batches() > 0) {
             details.add(
                     Detail.of(
@@ -114,13 +113,6 @@ record PartitionInspector(
                 view.isr().isEmpty() ? say("none") : Inspector.joined(view.isr()),
                 String.join(", ", missing),
                 Severity.BAD);
-    }
-
-    private static long logEnd(PartitionView view) {
-        ReplicaView leader = view.log(view.leader());
-        return leader != null
-                ? leader.logEndOffset()
-                : view.logs().stream().mapToLong(ReplicaView::logEndOffset).max().orElse(0);
     }
 
     private static boolean isBelow(PartitionView view, String minimum) {

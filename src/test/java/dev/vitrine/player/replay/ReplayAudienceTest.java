@@ -13,7 +13,6 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.SnapshotFeed;
-import dev.vitrine.player.StateComparison;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.action.ActionLog;
@@ -112,7 +111,7 @@ final class ReplayAudienceTest {
             assertThat(second.turns).containsExactly("go on " + KILLED);
             assertThat(player.run().cluster().faults()).contains(new Fault.SlowDisk(1, 1));
             assertThat(brokerDown(second.last)).isEqualTo(brokerDown(then));
-            assertThat(StateComparison.logEnd(second.last.partition("orders", 0))).isEqualTo(15);
+            assertThat(second.last.partition("orders", 0).logEnd()).isEqualTo(15);
             // Random results: the coordinator of the group and the active controller.
             assertThat(differences)
                     .allMatch(words ->

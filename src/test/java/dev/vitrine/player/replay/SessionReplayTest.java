@@ -18,7 +18,6 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
-import dev.vitrine.player.StateComparison;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -177,7 +176,7 @@ final class SessionReplayTest {
     }
 
     private static long end(Snapshot snapshot, int partition) {
-        return StateComparison.logEnd(partition(snapshot, partition));
+        return partition(snapshot, partition).logEnd();
     }
 
     private static long acknowledged(Snapshot snapshot) {
@@ -196,7 +195,7 @@ final class SessionReplayTest {
 
     /// Whether all partitions have a leader and this number of in-sync replicas.
     private static boolean isLed(Snapshot snapshot, int inSync) {
-        List<PartitionView> all = StateComparison.partitions(snapshot);
+        List<PartitionView> all = snapshot.partitionsOfUsers();
         return !all.isEmpty()
                 && all.stream()
                         .allMatch(view ->
@@ -334,7 +333,7 @@ final class SessionReplayTest {
             long untilMs = run.await(now -> isLed(now, 3));
             int led =
                     (int)
-                            StateComparison.partitions(run.at(runningMs)).stream()
+                            run.at(runningMs).partitionsOfUsers().stream()
                                     .filter(view -> view.leader() == 2)
                                     .count();
 

@@ -335,9 +335,7 @@ public final class LogsView implements View {
         if (last != null) {
             return last;
         }
-        return snapshot.topics().stream()
-                .filter(topic -> !topic.internal())
-                .flatMap(topic -> topic.partitions().stream())
+        return snapshot.partitionsOfUsers().stream()
                 .reduce((one, other) -> lost(other) > lost(one) ? other : one)
                 .orElse(null);
     }
