@@ -6,6 +6,7 @@ import dev.vitrine.env.Environment;
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Node;
 import dev.vitrine.event.Event.ReplicaRole;
+import dev.vitrine.group.PartitionId;
 import dev.vitrine.log.EpochEnd;
 import dev.vitrine.replica.FetchState;
 import dev.vitrine.replica.Partition;
@@ -48,7 +49,7 @@ final class Fetcher {
 
     private static final class Leader {
         final int node;
-        final NavigableMap<FollowerSession.Key, Follow> follows = new TreeMap<>();
+        final NavigableMap<PartitionId, Follow> follows = new TreeMap<>();
         final FollowerSession session;
         boolean asking;
         long nextMs;
@@ -98,12 +99,12 @@ final class Fetcher {
     }
 
     void forget(Uuid topicId, int partition) {
-        FollowerSession.Key key = new FollowerSession.Key(topicId, partition);
+        PartitionId key = new PartitionId(topicId, partition);
         leaders.values().forEach(leader -> leader.follows.remove(key));
     }
 
-    private static FollowerSession.Key key(Partition partition) {
-        return new FollowerSession.Key(
+    private static PartitionId key(Partition partition) {
+        return new PartitionId(
                 partition.assignment().topicId(), partition.assignment().partition());
     }
 
@@ -130,7 +131,7 @@ final class Fetcher {
     }
 
     private boolean fetch(Leader leader, long now) {
-        NavigableMap<FollowerSession.Key, FetchState> asked = new TreeMap<>();
+        NavigableMap<PartitionId, FetchState> asked = new TreeMap<>();
         leader.follows.forEach((key, follow) -> {
             if (follow.pausedUntilMs <= now) {
                 asked.put(key, follow.partition.fetchState());
@@ -165,7 +166,7 @@ final class Fetcher {
 
     private void onAnswer(
             Leader leader,
-            NavigableMap<FollowerSession.Key, FetchState> asked,
+            NavigableMap<PartitionId, FetchState> asked,
             @Nullable ApiMessage response) {
         leader.asking = false;
         long now = env.clock().nowMs();
@@ -187,7 +188,7 @@ final class Fetcher {
                                 .forEach(data ->
                                         take(
                                                 leader,
-                                                new FollowerSession.Key(
+                                                new PartitionId(
                                                         topic.topicId(), data.partitionIndex()),
                                                 asked,
                                                 data)));
@@ -195,8 +196,8 @@ final class Fetcher {
 
     private void take(
             Leader leader,
-            FollowerSession.Key key,
-            NavigableMap<FollowerSession.Key, FetchState> asked,
+            PartitionId key,
+            NavigableMap<PartitionId, FetchState> asked,
             PartitionData data) {
         Follow follow = leader.follows.get(key);
         FetchState state = asked.get(key);

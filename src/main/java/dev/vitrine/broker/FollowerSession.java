@@ -1,8 +1,8 @@
 package dev.vitrine.broker;
 
+import dev.vitrine.group.PartitionId;
 import dev.vitrine.replica.FetchState;
 
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -18,15 +18,6 @@ import java.util.TreeMap;
 /// A broker's fetch session with one leader (KIP-227). The leader remembers the partitions of the
 /// session, so a fetch names only those whose state has changed, and none while nothing happens.
 final class FollowerSession {
-    /// A followed partition.
-    record Key(Uuid topicId, int partition) implements Comparable<Key> {
-        @Override
-        public int compareTo(Key other) {
-            int byTopic = topicId.compareTo(other.topicId);
-            return byTopic != 0 ? byTopic : Integer.compare(partition, other.partition);
-        }
-    }
-
     private static final int NONE = 0;
 
     /// The epoch of a request that names all partitions and ends the previous session.
@@ -35,21 +26,21 @@ final class FollowerSession {
     private final int partitionMaxBytes;
     private int id = NONE;
     private int epoch = FULL;
-    private NavigableMap<Key, FetchState> remembered = new TreeMap<>();
+    private NavigableMap<PartitionId, FetchState> remembered = new TreeMap<>();
 
     FollowerSession(int partitionMaxBytes) {
         this.partitionMaxBytes = partitionMaxBytes;
     }
 
     /// Adds the partitions to a request, and those that the session must forget.
-    void ask(FetchRequestData request, NavigableMap<Key, FetchState> states) {
+    void ask(FetchRequestData request, NavigableMap<PartitionId, FetchState> states) {
         List<FetchTopic> topics = new ArrayList<>();
         states.forEach((key, state) -> {
             if (epoch != FULL && state.equals(remembered.get(key))) {
                 return;
             }
-            if (topics.isEmpty() || !topics.getLast().topicId().equals(key.topicId)) {
-                topics.add(new FetchTopic().setTopicId(key.topicId));
+            if (topics.isEmpty() || !topics.getLast().topicId().equals(key.topicId())) {
+                topics.add(new FetchTopic().setTopicId(key.topicId()));
             }
             topics.getLast().partitions().add(partition(key, state));
         });
@@ -60,9 +51,9 @@ final class FollowerSession {
         remembered = states;
     }
 
-    private FetchPartition partition(Key key, FetchState state) {
+    private FetchPartition partition(PartitionId key, FetchState state) {
         return new FetchPartition()
-                .setPartition(key.partition)
+                .setPartition(key.partition())
                 .setCurrentLeaderEpoch(state.leaderEpoch())
                 .setFetchOffset(state.offset())
                 .setLastFetchedEpoch(state.lastFetchedEpoch())
@@ -70,16 +61,16 @@ final class FollowerSession {
                 .setPartitionMaxBytes(partitionMaxBytes);
     }
 
-    private List<ForgottenTopic> forgotten(NavigableMap<Key, FetchState> states) {
+    private List<ForgottenTopic> forgotten(NavigableMap<PartitionId, FetchState> states) {
         List<ForgottenTopic> topics = new ArrayList<>();
-        for (Key key : remembered.keySet()) {
+        for (PartitionId key : remembered.keySet()) {
             if (states.containsKey(key)) {
                 continue;
             }
-            if (topics.isEmpty() || !topics.getLast().topicId().equals(key.topicId)) {
-                topics.add(new ForgottenTopic().setTopicId(key.topicId));
+            if (topics.isEmpty() || !topics.getLast().topicId().equals(key.topicId())) {
+                topics.add(new ForgottenTopic().setTopicId(key.topicId()));
             }
-            topics.getLast().partitions().add(key.partition);
+            topics.getLast().partitions().add(key.partition());
         }
         return topics;
     }

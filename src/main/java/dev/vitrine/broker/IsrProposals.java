@@ -2,6 +2,7 @@ package dev.vitrine.broker;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Node;
+import dev.vitrine.group.PartitionId;
 import dev.vitrine.replica.Assignment;
 
 import org.apache.kafka.common.Uuid;
@@ -35,14 +36,6 @@ final class IsrProposals {
 
     static final long REQUEST_TIMEOUT_MS = 5_000;
 
-    private record Key(Uuid topicId, int partition) implements Comparable<Key> {
-        @Override
-        public int compareTo(Key other) {
-            int byTopic = topicId.compareTo(other.topicId);
-            return byTopic != 0 ? byTopic : Integer.compare(partition, other.partition);
-        }
-    }
-
     /// @param epochs for each member of `isr`, the epoch of the registration with which it caught
     ///   up. The controller rejects a member that has restarted since and may have lost records
     ///   (KIP-903)
@@ -54,7 +47,7 @@ final class IsrProposals {
     private final ControllerChannel controller;
     private final LongSupplier ownEpoch;
     private final IntToLongFunction brokerEpoch;
-    private final TreeMap<Key, Proposal> waiting = new TreeMap<>();
+    private final TreeMap<PartitionId, Proposal> waiting = new TreeMap<>();
     private boolean asking;
     private long nextMs;
 
@@ -75,7 +68,7 @@ final class IsrProposals {
 
     void propose(Assignment current, List<Integer> isr, Runnable rejected) {
         waiting.put(
-                new Key(current.topicId(), current.partition()),
+                new PartitionId(current.topicId(), current.partition()),
                 new Proposal(
                         current,
                         isr,
@@ -85,7 +78,7 @@ final class IsrProposals {
 
     /// Drops the proposal of a partition whose state has changed since.
     void onAssigned(Assignment assignment) {
-        Key key = new Key(assignment.topicId(), assignment.partition());
+        PartitionId key = new PartitionId(assignment.topicId(), assignment.partition());
         Proposal proposal = waiting.get(key);
         if (proposal != null && assignment.partitionEpoch() > proposal.current.partitionEpoch()) {
             waiting.remove(key);
@@ -109,9 +102,9 @@ final class IsrProposals {
 
     private void send() {
         asking = true;
-        Map<Key, Proposal> asked = new LinkedHashMap<>();
+        Map<PartitionId, Proposal> asked = new LinkedHashMap<>();
         TreeMap<Uuid, TopicData> topics = new TreeMap<>();
-        for (Map.Entry<Key, Proposal> entry : waiting.entrySet()) {
+        for (Map.Entry<PartitionId, Proposal> entry : waiting.entrySet()) {
             if (asked.size() >= PARTITIONS_PER_REQUEST_MAX) {
                 break;
             }
@@ -123,11 +116,11 @@ final class IsrProposals {
                 long epoch = replica == nodeId ? ownEpoch.getAsLong() : proposal.epochs.get(i);
                 isr.add(new BrokerState().setBrokerId(replica).setBrokerEpoch(epoch));
             }
-            topics.computeIfAbsent(entry.getKey().topicId, id -> new TopicData().setTopicId(id))
+            topics.computeIfAbsent(entry.getKey().topicId(), id -> new TopicData().setTopicId(id))
                     .partitions()
                     .add(
                             new PartitionData()
-                                    .setPartitionIndex(entry.getKey().partition)
+                                    .setPartitionIndex(entry.getKey().partition())
                                     .setLeaderEpoch(proposal.current.leaderEpoch())
                                     .setPartitionEpoch(proposal.current.partitionEpoch())
                                     .setNewIsrWithEpochs(isr));
@@ -146,7 +139,7 @@ final class IsrProposals {
                 response -> onAnswer(asked, response));
     }
 
-    private void onAnswer(Map<Key, Proposal> asked, @Nullable ApiMessage response) {
+    private void onAnswer(Map<PartitionId, Proposal> asked, @Nullable ApiMessage response) {
         asking = false;
         nextMs = env.clock().nowMs() + RETRY_MS;
         if (!(response instanceof AlterPartitionResponseData answer)
@@ -160,7 +153,7 @@ final class IsrProposals {
                                 .forEach(partition ->
                                         settle(
                                                 asked,
-                                                new Key(
+                                                new PartitionId(
                                                         topic.topicId(),
                                                         partition.partitionIndex()),
                                                 Errors.forCode(partition.errorCode()))));
@@ -174,7 +167,7 @@ final class IsrProposals {
     ///    answer was lost. The leader continues to count the proposed members until the metadata
     ///    log shows the current state.
     @SuppressWarnings("ReferenceEquality") // A newer proposal may be equal.
-    private void settle(Map<Key, Proposal> asked, Key key, Errors error) {
+    private void settle(Map<PartitionId, Proposal> asked, PartitionId key, Errors error) {
         Proposal proposal = asked.get(key);
         if (proposal == null || waiting.get(key) != proposal) {
             return;

@@ -182,7 +182,7 @@ final class PartitionChange {
         return known.isEmpty() && before.hasLeader() ? List.of(before.leader()) : known;
     }
 
-    private static List<Integer> without(List<Integer> brokers, List<Integer> excluded) {
+    static List<Integer> without(List<Integer> brokers, List<Integer> excluded) {
         return brokers.stream().filter(broker -> !excluded.contains(broker)).toList();
     }
 

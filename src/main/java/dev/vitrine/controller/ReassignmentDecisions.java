@@ -1,5 +1,7 @@
 package dev.vitrine.controller;
 
+import static dev.vitrine.controller.PartitionChange.without;
+
 import dev.vitrine.event.Reason;
 
 import org.apache.kafka.common.protocol.Errors;
@@ -184,10 +186,6 @@ final class ReassignmentDecisions {
 
     private static RequestRejectedException rejected(String message) {
         return new RequestRejectedException(Errors.INVALID_REPLICA_ASSIGNMENT, message);
-    }
-
-    private static List<Integer> without(List<Integer> brokers, List<Integer> excluded) {
-        return brokers.stream().filter(broker -> !excluded.contains(broker)).toList();
     }
 
     private static List<Integer> sorted(List<Integer> brokers) {

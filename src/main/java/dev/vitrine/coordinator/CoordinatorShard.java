@@ -38,6 +38,10 @@ public abstract class CoordinatorShard {
         state = State.CLOSED;
     }
 
+    public boolean isLoading(int inEpoch) {
+        return state == State.LOADING && leaderEpoch == inEpoch;
+    }
+
     public boolean isClosed() {
         return state == State.CLOSED;
     }

@@ -9,7 +9,6 @@ import dev.vitrine.env.Node;
 import dev.vitrine.event.Event;
 
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -114,8 +113,8 @@ public final class GroupCoordinator implements Coordinator {
     /// types or later versions, and broken ones.
     @Override
     public void load(int partition, int leaderEpoch, Iterable<StoredRecord> records) {
-        Shard shard = loading(partition, leaderEpoch);
-        if (shard == null) {
+        Shard shard = shards.get(partition);
+        if (shard == null || !shard.isLoading(leaderEpoch)) {
             return;
         }
         for (StoredRecord stored : records) {
@@ -142,8 +141,8 @@ public final class GroupCoordinator implements Coordinator {
     /// All records of the partition are loaded. From now on it accepts requests.
     @Override
     public void loadComplete(int partition, int leaderEpoch) {
-        Shard shard = loading(partition, leaderEpoch);
-        if (shard == null) {
+        Shard shard = shards.get(partition);
+        if (shard == null || !shard.isLoading(leaderEpoch)) {
             return;
         }
         shard.activate();
@@ -186,15 +185,6 @@ public final class GroupCoordinator implements Coordinator {
             }
             events.handedOver(group.groupId());
         }
-    }
-
-    private @Nullable Shard loading(int partition, int leaderEpoch) {
-        Shard shard = shards.get(partition);
-        return shard != null
-                        && shard.leaderEpoch() == leaderEpoch
-                        && shard.state() == Shard.State.LOADING
-                ? shard
-                : null;
     }
 
     /// Topics of the catalog were created, deleted or changed.

@@ -79,8 +79,8 @@ public final class TransactionCoordinator implements Coordinator {
 
     @Override
     public void load(int partition, int leaderEpoch, Iterable<StoredRecord> records) {
-        Shard shard = loading(partition, leaderEpoch);
-        if (shard == null) {
+        Shard shard = shards.get(partition);
+        if (shard == null || !shard.isLoading(leaderEpoch)) {
             return;
         }
         for (StoredRecord stored : records) {
@@ -104,8 +104,8 @@ public final class TransactionCoordinator implements Coordinator {
     /// Continues the transactions that were decided but not completed.
     @Override
     public void loadComplete(int partition, int leaderEpoch) {
-        Shard shard = loading(partition, leaderEpoch);
-        if (shard == null) {
+        Shard shard = shards.get(partition);
+        if (shard == null || !shard.isLoading(leaderEpoch)) {
             return;
         }
         shard.activate();
@@ -119,15 +119,6 @@ public final class TransactionCoordinator implements Coordinator {
                 decisions.mark(shard, known);
             }
         }
-    }
-
-    private @Nullable Shard loading(int partition, int leaderEpoch) {
-        Shard shard = shards.get(partition);
-        return shard != null
-                        && shard.leaderEpoch() == leaderEpoch
-                        && shard.state() == Shard.State.LOADING
-                ? shard
-                : null;
     }
 
     @Override
