@@ -7,6 +7,6 @@ import java.util.List;
 
 /// What every simulated client needs, whatever it does.
 ///
-/// @param brokers the ids of the brokers that it may ask for metadata
+/// @param brokers the brokers for its first request
 public record ClientContext(
         Environment env, ClientPromises promises, List<Integer> brokers, long requestTimeoutMs) {}

@@ -102,7 +102,6 @@ public abstract class SimClient implements Node {
     private boolean asksMetadata;
     private long metadataNotBeforeMs;
 
-    /// @param brokers the brokers for its first request
     /// @param topics the topics that it needs metadata for
     SimClient(String name, ClientContext context, List<String> topics) {
         this.name = name;
