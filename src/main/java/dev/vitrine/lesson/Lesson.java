@@ -38,23 +38,6 @@ public record Lesson(
         int minutes,
         @Nullable List<Term> knows,
         @Nullable Challenge challenge) {
-    public Lesson(
-            String id,
-            String title,
-            String summary,
-            String watchFor,
-            String level,
-            List<String> tags,
-            TimingPreset timings,
-            Topology topology,
-            List<Chapter> chapters,
-            int minutes,
-            @Nullable List<Term> knows) {
-        this(
-                id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
-                knows, null);
-    }
-
     /// The cluster and the clients at the start of the lesson.
     ///
     /// @param brokers the number of brokers; their ids start at 1

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultVerb;
 import dev.vitrine.lesson.expression.Function;
+import dev.vitrine.lesson.file.ActionSchema;
+import dev.vitrine.lesson.file.LessonSchema;
 import dev.vitrine.lesson.file.ObjectSchema;
 import dev.vitrine.projection.Projector;
 
@@ -71,8 +73,8 @@ final class LessonGuideTest {
         StringBuilder table =
                 new StringBuilder(
                         "| action | what happens | needs | may have |\n|---|---|---|---|\n");
-        for (ObjectSchema.Field each : ObjectSchema.ACTION.fields()) {
-            if (ObjectSchema.ACTION.choice().contains(each.name())) {
+        for (ObjectSchema.Field each : ActionSchema.ACTION.fields()) {
+            if (ActionSchema.ACTION.choice().contains(each.name())) {
                 table.append(
                         "| `%s` | %s | %s | %s |\n"
                                 .formatted(
@@ -128,7 +130,7 @@ final class LessonGuideTest {
     void everyFieldOfAStepIsExplained() throws IOException {
         String page = Files.readString(PAGE);
 
-        assertThat(ObjectSchema.STEP.names())
+        assertThat(LessonSchema.STEP.names())
                 .allSatisfy(name -> assertThat(page).contains("`" + name + "`"));
     }
 }

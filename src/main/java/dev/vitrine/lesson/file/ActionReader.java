@@ -61,7 +61,7 @@ public final class ActionReader {
     /// Reads an action that is not part of a lesson.
     public static Action read(String source, Json json, SymbolTable symbols) {
         return new ActionReader(source, symbols)
-                .action(SchemaFields.of(source, ObjectSchema.ACTION, json));
+                .action(SchemaFields.of(source, ActionSchema.ACTION, json));
     }
 
     /// Collects the brokers, topics, clients and groups that steps create, so that facts for a
@@ -78,11 +78,11 @@ public final class ActionReader {
 
     private void collectNames(String kind, Json json) {
         switch (kind) {
-            case "createTopic" -> topic(SchemaFields.of(source, ObjectSchema.TOPIC, json));
+            case "createTopic" -> topic(SchemaFields.of(source, ActionSchema.TOPIC, json));
             case "createPartitions" ->
-                    partitions(SchemaFields.of(source, ObjectSchema.PARTITIONS, json));
-            case "startProducer" -> producer(SchemaFields.of(source, ObjectSchema.PRODUCER, json));
-            case "startConsumer" -> consumer(SchemaFields.of(source, ObjectSchema.CONSUMER, json));
+                    partitions(SchemaFields.of(source, ActionSchema.PARTITIONS, json));
+            case "startProducer" -> producer(SchemaFields.of(source, ActionSchema.PRODUCER, json));
+            case "startConsumer" -> consumer(SchemaFields.of(source, ActionSchema.CONSUMER, json));
             case "addBroker" -> symbols.addBroker();
             default -> {}
         }

@@ -179,7 +179,7 @@ final class ChallengeReader {
 
     private static Step step(SchemaFields fields, int place, StepReader steps) {
         // A step of a test has fewer fields than one of a lesson.
-        Step step = steps.step(fields.as(ObjectSchema.STEP), "1." + place);
+        Step step = steps.step(fields.as(LessonSchema.STEP), "1." + place);
         if (step.actions().stream().anyMatch(Action.Time.class::isInstance)) {
             throw fields.wrong("a test does not change the cluster's time");
         }

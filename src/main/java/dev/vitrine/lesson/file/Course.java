@@ -12,7 +12,7 @@ public record Course(List<Part> parts) {
 
     static Course read(String source, Json json) {
         return new Course(
-                SchemaFields.of(source, ObjectSchema.COURSE, json).parts("parts", Course::part));
+                SchemaFields.of(source, LessonSchema.COURSE, json).parts("parts", Course::part));
     }
 
     private static Part part(SchemaFields fields) {

@@ -148,7 +148,7 @@ public final class LessonLibrary {
             return new Course(List.of());
         }
         Json json = Json.parse(COURSE, LessonReader.textOf(file));
-        return Course.read(COURSE, translation(file).of(ObjectSchema.COURSE, json));
+        return Course.read(COURSE, translation(file).of(LessonSchema.COURSE, json));
     }
 
     /// The lesson files: first those of the course, in its order, then the others by name. A

@@ -415,7 +415,7 @@ final class LessonLinter {
     private record NamedValue(String name, Json.At at) {}
 
     private void checkNames() {
-        collect(new Kind.Part(ObjectSchema.LESSON), json);
+        collect(new Kind.Part(LessonSchema.LESSON), json);
         for (NamedValue named : names) {
             Pattern name = Pattern.compile("\\b" + named.name + "\\b");
             if (expressions.stream().noneMatch(text -> name.matcher(text).find())) {

@@ -60,16 +60,16 @@ public final class LessonReader {
     }
 
     private static Lesson read(String name, String text, Translation translation) {
-        return read(name, translation.of(ObjectSchema.LESSON, Json.parse(name, text)), _ -> {});
+        return read(name, translation.of(LessonSchema.LESSON, Json.parse(name, text)), _ -> {});
     }
 
     /// @param warnings gets a sentence with its position for each text whose braces contain no
     ///   expression
     static Lesson read(String name, Json json, Consumer<String> warnings) {
-        SchemaFields fields = SchemaFields.of(name, ObjectSchema.LESSON, json);
+        SchemaFields fields = SchemaFields.of(name, LessonSchema.LESSON, json);
         SchemaFields topology = fields.part("topology");
         int brokers = topology.integer("brokers");
-        int controllers = topology.integerUpTo("controllers", ObjectSchema.BROKERS_MAX - brokers);
+        int controllers = topology.integerUpTo("controllers", ActionSchema.BROKERS_MAX - brokers);
         return new LessonReader(name, SymbolTable.of(brokers, controllers), warnings)
                 .lesson(fields);
     }

@@ -65,7 +65,7 @@ public final class LessonValidator {
         }
         if (LessonLibrary.isLanguage(folder) && Files.isRegularFile(original)) {
             ObjectSchema schema =
-                    source.equals(LessonLibrary.COURSE) ? ObjectSchema.COURSE : ObjectSchema.LESSON;
+                    source.equals(LessonLibrary.COURSE) ? LessonSchema.COURSE : LessonSchema.LESSON;
             return translation(
                     text,
                     Translation.textsOf(schema, Json.parse(source, LessonReader.textOf(original))));
@@ -150,7 +150,7 @@ public final class LessonValidator {
                 new LessonLibrary(file.toAbsolutePath().resolveSibling(""), LessonLibrary.ENGLISH)
                         .ids();
         Set<String> named = new HashSet<>();
-        SchemaFields whole = SchemaFields.of(source, ObjectSchema.COURSE, json);
+        SchemaFields whole = SchemaFields.of(source, LessonSchema.COURSE, json);
         for (SchemaFields part : whole.parts("parts", fields -> fields)) {
             for (Json each : part.list("lessons")) {
                 String id = part.string(each).text();

@@ -40,7 +40,7 @@ public final class LessonWriter {
     private LessonWriter() {}
 
     public static String write(Lesson lesson) {
-        FieldWriter json = new FieldWriter(ObjectSchema.LESSON);
+        FieldWriter json = new FieldWriter(LessonSchema.LESSON);
         json.put("$schema", Schema.FILE);
         json.put("title", lesson.title());
         json.put("summary", lesson.summary());
@@ -105,7 +105,7 @@ public final class LessonWriter {
         json.parts("mayChange", challenge.mayChange(), LessonWriter::write);
         json.put("hints", challenge.hints());
         json.put("about", test.title());
-        json.parts("test", test.steps(), (part, step) -> write(part.as(ObjectSchema.STEP), step));
+        json.parts("test", test.steps(), (part, step) -> write(part.as(LessonSchema.STEP), step));
         json.put("solution", challenge.solution());
         json.put("success", challenge.success());
     }

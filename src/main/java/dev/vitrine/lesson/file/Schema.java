@@ -56,7 +56,7 @@ public final class Schema {
         ObjectNode whole = JSON.createObjectNode();
         whole.put("$schema", "https://json-schema.org/draft/2020-12/schema");
         whole.put("title", TITLE);
-        whole.setAll(object(ObjectSchema.LESSON));
+        whole.setAll(object(LessonSchema.LESSON));
         ObjectNode parts = JSON.createObjectNode();
         while (!toDo.isEmpty()) {
             ObjectSchema next = toDo.removeFirst();

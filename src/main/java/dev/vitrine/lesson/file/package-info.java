@@ -3,8 +3,9 @@
 /// Read in this order:
 ///
 /// 1. [LessonLibrary]: the files in a folder of lessons, in each language.
-/// 2. [ObjectSchema]: which objects and fields a lesson file has. With it [SchemaFields] reads one
-///    object, [FieldWriter] writes one, and [Schema] generates the schema for editors.
+/// 2. [LessonSchema] and [ActionSchema]: which objects and fields a lesson file has. With an
+///    [ObjectSchema], [SchemaFields] reads one object and [FieldWriter] writes one. [Schema]
+///    generates the schema for editors.
 /// 3. [LessonReader] and its parts [StepReader], [ActionReader] and [ViewDirectiveReader]: from
 ///    JSON to a lesson.
 /// 4. [LessonValidator]: checks any file in the folder; [LessonLinter] finds probable mistakes.

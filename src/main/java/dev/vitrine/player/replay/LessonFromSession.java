@@ -14,8 +14,8 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.file.LessonReader;
+import dev.vitrine.lesson.file.LessonSchema;
 import dev.vitrine.lesson.file.LessonWriter;
-import dev.vitrine.lesson.file.ObjectSchema;
 import dev.vitrine.projection.snapshot.FaultText;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.action.ActionLog;
@@ -73,6 +73,7 @@ public final class LessonFromSession {
                         replay.topology(),
                         replay.chapters(),
                         0,
+                        null,
                         null);
         String text = LessonWriter.write(describe(again, entries, untilMs, past));
         if (text.getBytes(StandardCharsets.UTF_8).length > LessonReader.FILE_BYTES_MAX) {
@@ -118,13 +119,13 @@ public final class LessonFromSession {
                             with(last, "", resumed, List.of())));
         }
         List<Chapter> chapters = new ArrayList<>();
-        for (int from = 0; from < steps.size(); from += ObjectSchema.STEPS_MAX) {
+        for (int from = 0; from < steps.size(); from += LessonSchema.STEPS_MAX) {
             chapters.add(
                     new Chapter(
                             from == 0 ? "Recorded actions" : "More actions",
                             List.of(),
                             steps.subList(
-                                    from, Math.min(steps.size(), from + ObjectSchema.STEPS_MAX))));
+                                    from, Math.min(steps.size(), from + LessonSchema.STEPS_MAX))));
         }
         return again.withChapters(chapters);
     }
@@ -136,7 +137,7 @@ public final class LessonFromSession {
                 .forEach(recorded -> facts.add(fact(recorded.text(), recorded.condition())));
         if (!facts.isEmpty()) {
             effects.stream()
-                    .limit(Math.max(0, ObjectSchema.ITEMS_MAX - facts.size()))
+                    .limit(Math.max(0, LessonSchema.ITEMS_MAX - facts.size()))
                     .map(each -> fact(each.text(), new ParsedExpression(each.condition())))
                     .toList()
                     .reversed()
@@ -155,9 +156,9 @@ public final class LessonFromSession {
     private static List<Step> withText(String sentence, Step step) {
         List<Step> steps = new ArrayList<>();
         List<Action> left = step.actions();
-        while (left.size() > ObjectSchema.ITEMS_MAX) {
-            steps.add(with(step, sentence, left.subList(0, ObjectSchema.ITEMS_MAX), List.of()));
-            left = left.subList(ObjectSchema.ITEMS_MAX, left.size());
+        while (left.size() > LessonSchema.ITEMS_MAX) {
+            steps.add(with(step, sentence, left.subList(0, LessonSchema.ITEMS_MAX), List.of()));
+            left = left.subList(LessonSchema.ITEMS_MAX, left.size());
         }
         steps.add(with(step, sentence, left, step.expectations()));
         return steps;

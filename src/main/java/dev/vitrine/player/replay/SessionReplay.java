@@ -95,6 +95,7 @@ public final class SessionReplay {
                         topology,
                         chapters,
                         0,
+                        null,
                         null);
     }
 

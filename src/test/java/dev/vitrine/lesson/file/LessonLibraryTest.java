@@ -182,7 +182,7 @@ final class LessonLibraryTest {
 
     private static void checkWhole(Path file, String language) throws IOException {
         String name = String.valueOf(file.getFileName());
-        ObjectSchema form = name.equals("course.json") ? ObjectSchema.COURSE : ObjectSchema.LESSON;
+        ObjectSchema form = name.equals("course.json") ? LessonSchema.COURSE : LessonSchema.LESSON;
         Set<String> texts =
                 Translation.textsOf(form, Json.parse(name, Files.readString(file))).keySet();
         Path there = file.resolveSibling(language).resolve(name);

@@ -156,6 +156,7 @@ final class LessonWriterTest {
                         Lesson.Topology.ofBrokers(3, Map.of()),
                         List.of(new Chapter("By hand", List.of(), List.of(step))),
                         0,
+                        null,
                         null);
 
         assertThat(LessonReader.read("played.json", LessonWriter.write(played))).isEqualTo(played);

@@ -1,0 +1,353 @@
+package dev.vitrine.lesson.file;
+
+import static dev.vitrine.lesson.file.ObjectSchema.choice;
+import static dev.vitrine.lesson.file.ObjectSchema.exactlyOneOf;
+import static dev.vitrine.lesson.file.ObjectSchema.field;
+import static dev.vitrine.lesson.file.ObjectSchema.object;
+import static dev.vitrine.lesson.file.ObjectSchema.required;
+
+import dev.vitrine.lesson.file.ObjectSchema.Kind;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Bool;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Expressed;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Items;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Number;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.OneOf;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Part;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Prose;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Scalar;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Settings;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Text;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.LessonProducer;
+import dev.vitrine.workload.ProducerPlan;
+import dev.vitrine.workload.TransactionCall;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The fields of actions, and of the topics and clients that they create.
+public final class ActionSchema {
+    static final int BROKERS_MAX = 9;
+    static final int PARTITIONS_MAX = 200;
+
+    private static final Kind PARTITION =
+            new Whole(0, PARTITIONS_MAX - 1).orElse(LessonProducer.AS_PLANNED);
+
+    private static final Kind REPLICAS =
+            new Items(new Items(new Whole(1, BROKERS_MAX), 1, BROKERS_MAX), 1, PARTITIONS_MAX);
+
+    static final ObjectSchema TOPIC =
+            object(
+                    "topic",
+                    "a topic",
+                    required(
+                            "name",
+                            new Text(),
+                            "The topic's name: letters, digits, dots, dashes and underscores."),
+                    field(
+                            "partitions",
+                            new Whole(1, PARTITIONS_MAX).orElse(1),
+                            "The number of partitions. Default: 1."),
+                    field(
+                            "replicationFactor",
+                            new Whole(1, BROKERS_MAX),
+                            "The number of replicas of each partition. Default: 3."),
+                    field(
+                            "replicas",
+                            REPLICAS,
+                            "The brokers that hold each partition; the first one is the preferred"
+                                    + " leader. Replaces partitions and replicationFactor."),
+                    field("settings", new Settings(), "Kafka settings of the topic."));
+
+    static final ObjectSchema PRODUCER =
+            object(
+                    "producer",
+                    "a producer",
+                    required(
+                            "name",
+                            new Text(),
+                            "The name of the producer, which is also its client id."),
+                    required("topic", new Text(), "The topic to which the producer sends."),
+                    field(
+                            "unknownTopic",
+                            new Bool(),
+                            "The topic does not exist yet. Kafka creates it for the first record,"
+                                    + " if auto.create.topics.enable is true."),
+                    field(
+                            "partition",
+                            PARTITION,
+                            "The partition for all records. Without it the key decides; without a"
+                                    + " key Kafka's partitioner decides."),
+                    field(
+                            "acks",
+                            new OneOf(List.of("0", "1", "all")).orElse("all"),
+                            "How many replicas must store a record before the producer gets its"
+                                    + " answer. Default: all."),
+                    field(
+                            "idempotence",
+                            new Bool(),
+                            "Whether brokers detect records that are sent twice. Default: true with"
+                                    + " acks=all, otherwise false."),
+                    field("key", new Text(), "One key for all records of the producer."),
+                    field(
+                            "keys",
+                            new Items(new Text(), 1, ProducerPlan.KEYS_MAX),
+                            "Keys that the producer uses in turn."),
+                    field(
+                            "values",
+                            new Items(new Prose(), 1, ProducerPlan.KEYS_MAX),
+                            "Contents of the records, which the producer uses in turn. A value"
+                                    + " consists of the record's id and its content."),
+                    field(
+                            "recordBytes",
+                            new Whole(0, ProducerPlan.RECORD_BYTES_MAX),
+                            "The minimum size of a record's value, in bytes."),
+                    field(
+                            "recordsPerSecond",
+                            new Number(ProducerPlan.RECORDS_PER_SECOND_MAX),
+                            "How many records the producer sends per second of the cluster's time."
+                                    + " Without it the producer sends only when a step says so."),
+                    field(
+                            "transactionalId",
+                            new Text(),
+                            "Kafka's transactional.id. The producer sends all records in"
+                                    + " transactions: those after beginTransaction in one, until a"
+                                    + " step commits or aborts it, and otherwise those of each send"
+                                    + " in one of their own."),
+                    field("settings", new Settings(), "More settings of Kafka's producer."));
+
+    static final ObjectSchema CONSUMER =
+            object(
+                    "consumer",
+                    "a consumer",
+                    required(
+                            "name",
+                            new Text(),
+                            "The name of the consumer, which is also its client id."),
+                    required(
+                            "topics",
+                            new Items(new Text(), 1, ConsumerPlan.TOPICS_MAX),
+                            "The topics that the consumer reads."),
+                    field(
+                            "group",
+                            new Text(),
+                            "The consumer group. Without a group the consumer reads all partitions"
+                                    + " itself."),
+                    field(
+                            "commit",
+                            new OneOf(Stream.of(Commit.values()).map(Commit::text).toList())
+                                    .orElse(Commit.AUTO.text()),
+                            "When the consumer commits its offsets. Default: auto."),
+                    field(
+                            "processingMs",
+                            new Whole(0, (int) ConsumerPlan.PROCESSING_MS_MAX),
+                            "How long the consumer works on each record, in milliseconds of the"
+                                    + " cluster's time."),
+                    field(
+                            "stuckAfter",
+                            new Whole(0, LessonProducer.SEND_MAX).orElse(ConsumerPlan.NEVER_STUCK),
+                            "The consumer finishes this many records and hangs on the next."),
+                    field(
+                            "failsOn",
+                            new Text(),
+                            "The consumer cannot process records whose value contains this text. It"
+                                    + " stops with an error."),
+                    field(
+                            "skipsFailures",
+                            new Bool(),
+                            "The consumer does not stop at records that it cannot process. It skips"
+                                    + " them."),
+                    field(
+                            "deadLetterTopic",
+                            new Text(),
+                            "The consumer does not stop at records that it cannot process. It"
+                                    + " writes them to this topic and continues."),
+                    field(
+                            "writesTo",
+                            new Text(),
+                            "The consumer is a pipeline: it writes a result for each record to this"
+                                    + " topic, with the same key and content. Its producer has its"
+                                    + " name and -producer."),
+                    field(
+                            "transactionalId",
+                            new Text(),
+                            "The transactional.id of a pipeline. It commits its results and its"
+                                    + " offsets in the same transaction."),
+                    field("settings", new Settings(), "More settings of Kafka's consumer."));
+
+    static final ObjectSchema SEND =
+            object(
+                    "send",
+                    "a send",
+                    required("producer", new Text(), "The producer that sends the records."),
+                    field(
+                            "records",
+                            new Whole(1, LessonProducer.SEND_MAX).orElse(1),
+                            "How many records to send. Default: 1."),
+                    field(
+                            "partition",
+                            PARTITION,
+                            "The partition for these records. Default: the producer chooses as"
+                                    + " usual."),
+                    field(
+                            "key",
+                            new Text(),
+                            "The key of these records. Default: the producer's keys."),
+                    field(
+                            "value",
+                            new Prose(),
+                            "The content of these records. Default: the producer's values."));
+
+    static final ObjectSchema DELETE_KEY =
+            object(
+                    "deleteKey",
+                    "a deletion",
+                    required("producer", new Text(), "The producer that sends the tombstone."),
+                    required("key", new Text(), "The key to delete."));
+
+    static final ObjectSchema CONFIGURE =
+            choice(
+                    "configure",
+                    "a setting",
+                    List.of("topic", "broker", "group", "allBrokers"),
+                    field("topic", new Text(), "Changes a setting of this topic."),
+                    field("broker", new Whole(1, BROKERS_MAX), "Changes a setting of this broker."),
+                    field("group", new Text(), "Changes a setting of this consumer group."),
+                    field("allBrokers", new Bool(), "Changes a setting of all brokers."),
+                    required("setting", new Text(), "The setting's name in Kafka."),
+                    field(
+                            "value",
+                            new Scalar(),
+                            "The new value. Without it the setting returns to its default."));
+
+    static final ObjectSchema PARTITIONS =
+            object(
+                    "partitions",
+                    "a number of partitions",
+                    required("topic", new Text(), "The topic that gets more partitions."),
+                    required(
+                            "partitions",
+                            new Whole(2, PARTITIONS_MAX),
+                            "The new total number of partitions."),
+                    field(
+                            "replicas",
+                            REPLICAS,
+                            "The brokers that hold each new partition; the first one is the"
+                                    + " preferred leader."));
+
+    static final ObjectSchema REASSIGN =
+            object(
+                    "reassign",
+                    "a reassignment",
+                    required("partition", new Text(), "The partition, such as orders-0."),
+                    required(
+                            "replicas",
+                            new Items(new Whole(1, BROKERS_MAX), 1, BROKERS_MAX),
+                            "The brokers that will hold the partition; the first one is the"
+                                    + " preferred leader."));
+
+    static final ObjectSchema ELECT =
+            object(
+                    "elect",
+                    "an election",
+                    required("partition", new Text(), "The partition, such as orders-0."),
+                    field(
+                            "unclean",
+                            new Bool(),
+                            "Whether a replica that is not in sync may become leader, which can"
+                                + " lose records. Without it the preferred leader is elected."));
+
+    static final ObjectSchema OFFSETS =
+            choice(
+                    "setOffsets",
+                    "new offsets of a group",
+                    List.of("topic", "partition"),
+                    required("group", new Text(), "The consumer group. It must have no members."),
+                    field("topic", new Text(), "Changes the offsets of all partitions of a topic."),
+                    field("partition", new Text(), "Changes one partition, such as orders-0."),
+                    field(
+                            "to",
+                            new OneOf(List.of("beginning", "end")),
+                            "The group continues at the beginning or at the end of the log."),
+                    field(
+                            "offset",
+                            new Whole(0, Integer.MAX_VALUE),
+                            "The group continues at this offset."));
+
+    static final ObjectSchema NEW_BROKER = object("newBroker", "a new broker");
+
+    public static final ObjectSchema ACTION =
+            exactlyOneOf(
+                    "action",
+                    "an action",
+                    field(
+                            "unawaited",
+                            new Bool(),
+                            "The lesson continues at once and repeats the request until the cluster"
+                                    + " answers. Only for administrative actions, such as"
+                                    + " createTopic."),
+                    field("createTopic", new Part(TOPIC), "Creates a topic."),
+                    field("createPartitions", new Part(PARTITIONS), "Adds partitions to a topic."),
+                    field("deleteTopic", new Text(), "Deletes a topic."),
+                    field("startProducer", new Part(PRODUCER), "Starts a producer."),
+                    field("startConsumer", new Part(CONSUMER), "Starts a consumer."),
+                    field("stopClient", new Text(), "Stops a producer or consumer cleanly."),
+                    field(
+                            "crashClient",
+                            new Text(),
+                            "Crashes a client: a consumer commits nothing more and does not leave"
+                                    + " its group, and a producer leaves its transaction open."),
+                    field(
+                            "pauseClient",
+                            new Text(),
+                            "Pauses a client: a consumer stops fetching but stays in its group; a"
+                                    + " producer sends only when a step says so."),
+                    field("resumeClient", new Text(), "Resumes a paused client."),
+                    field("send", new Part(SEND), "Makes a producer send records."),
+                    field(
+                            "deleteKey",
+                            new Part(DELETE_KEY),
+                            "Makes a producer send a tombstone: a record with a key and no value."),
+                    field(
+                            TransactionCall.BEGIN.method(),
+                            new Text(),
+                            "Makes a producer with a transactionalId begin a transaction."),
+                    field(
+                            TransactionCall.COMMIT.method(),
+                            new Text(),
+                            "Makes a producer commit its transaction."),
+                    field(
+                            TransactionCall.ABORT.method(),
+                            new Text(),
+                            "Makes a producer abort its transaction."),
+                    field(
+                            "addBroker",
+                            new Part(NEW_BROKER),
+                            "Adds a broker, which gets the next free number."),
+                    field(
+                            "configure",
+                            new Part(CONFIGURE),
+                            "Changes a setting. If a broker reads it only when it starts, the"
+                                    + " broker restarts."),
+                    field("reassign", new Part(REASSIGN), "Moves a partition to other brokers."),
+                    field("elect", new Part(ELECT), "Elects a new leader for a partition."),
+                    field(
+                            "setOffsets",
+                            new Part(OFFSETS),
+                            "Changes where a consumer group continues to read: to the beginning, to"
+                                    + " the end or at an offset. Stop its consumers first."),
+                    field(
+                            "fault",
+                            new Expressed("a fault or a repair", "hold FETCH 2->leader(orders-0)"),
+                            "Breaks or repairs something. You can write an expression instead of a"
+                                + " broker's number, and a client's name at the end of a link."),
+                    field(
+                            "time",
+                            new Expressed("a change to the cluster's time", "1/20"),
+                            "Changes the cluster's time: pause, resume, step, 1/1 to 1/1000, to"
+                                    + " election, to in-sync, to rebalance or to produce."));
+
+    private ActionSchema() {}
+}

@@ -1,0 +1,452 @@
+package dev.vitrine.lesson.file;
+
+import static dev.vitrine.lesson.file.ActionSchema.BROKERS_MAX;
+import static dev.vitrine.lesson.file.ObjectSchema.choice;
+import static dev.vitrine.lesson.file.ObjectSchema.field;
+import static dev.vitrine.lesson.file.ObjectSchema.object;
+import static dev.vitrine.lesson.file.ObjectSchema.required;
+
+import dev.vitrine.lesson.ChangeableSetting.Owner;
+import dev.vitrine.lesson.Expectation.When;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.Wait;
+import dev.vitrine.lesson.file.ObjectSchema.Field;
+import dev.vitrine.lesson.file.ObjectSchema.Kind;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Bool;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Expressed;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Items;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Names;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.OneOf;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Part;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Prose;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Scalar;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Settings;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Text;
+import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// The fields of a lesson file and of the course. Those of actions are in [ActionSchema].
+public final class LessonSchema {
+    private static final int CHAPTERS_MAX = 50;
+    public static final int STEPS_MAX = 200;
+    public static final int ITEMS_MAX = 50;
+    private static final int TAGS_MAX = 10;
+    private static final int LESSONS_MAX = 100;
+    private static final int CHOICES_MAX = 6;
+    private static final int MINUTES_MAX = 240;
+    private static final int SETTINGS_MAX = 8;
+    private static final int VALUES_MAX = 10;
+    private static final int HINTS_MAX = 5;
+
+    private static final Kind CONDITION =
+            new Expressed("a condition over the state", "leader(orders-0) == 2");
+    private static final Kind NUMBER = new Expressed("a number over the state", "lag(kitchen)");
+
+    private static final Kind TERMS = new Items(new OneOf(Term.words()), 0, Term.values().length);
+
+    private static final Kind WITHIN =
+            new Whole(1, (int) Wait.WITHIN_MS_MAX).orElse((int) Wait.WITHIN_MS);
+    private static final String WITHIN_TEXT =
+            "The time limit, in milliseconds of the cluster's time. Default: "
+                    + Wait.WITHIN_MS
+                    + ".";
+
+    static final ObjectSchema WAIT =
+            object(
+                    "wait",
+                    "a wait",
+                    required(
+                            "until",
+                            CONDITION,
+                            "The lesson continues when this condition is true."),
+                    field(
+                            "for",
+                            new Prose(),
+                            "What the lesson waits for, as the student reads it."),
+                    field("withinMs", WITHIN, WITHIN_TEXT));
+
+    static final ObjectSchema FACT =
+            choice(
+                    "fact",
+                    "a fact",
+                    Arrays.stream(When.values()).map(When::word).toList(),
+                    required("fact", new Prose(), "The fact, as a sentence."),
+                    field(
+                            "eventually",
+                            CONDITION,
+                            "The condition becomes true within the time limit."),
+                    field("now", CONDITION, "The condition is true at the end of the step."),
+                    field(
+                            "always",
+                            CONDITION,
+                            "The condition is true at every moment of the step."),
+                    field(
+                            "never",
+                            CONDITION,
+                            "The condition is false at every moment of the step."),
+                    field("withinMs", WITHIN, WITHIN_TEXT),
+                    field(
+                            "otherwise",
+                            new Prose(),
+                            "What the student reads when the fact does not hold. An expression in"
+                                    + " braces becomes its value: {lost(orders)} orders are"
+                                    + " lost."));
+
+    static final ObjectSchema CHOICE =
+            object(
+                    "choice",
+                    "a choice",
+                    required("answer", new Prose(), "The answer, as the student reads it."),
+                    field(
+                            "click",
+                            new Text(),
+                            "A partition, topic, client or group. Clicking it in the picture gives"
+                                    + " this answer."),
+                    required(
+                            "rightIf",
+                            CONDITION,
+                            "The answer is right if this condition is true after the step."));
+
+    static final ObjectSchema QUESTION =
+            choice(
+                    "question",
+                    "a question",
+                    List.of("choices", "number", "broker"),
+                    required("question", new Prose(), "The question: what will happen?"),
+                    field(
+                            "choices",
+                            new Items(new Part(CHOICE), 2, CHOICES_MAX),
+                            "The answers to choose from. Exactly one must be right after the"
+                                    + " step."),
+                    field(
+                            "number",
+                            NUMBER,
+                            "The answer is a number: the value of this expression after the step."),
+                    field(
+                            "broker",
+                            NUMBER,
+                            "The answer is a broker: the value of this expression after the"
+                                    + " step."));
+
+    static final ObjectSchema LOOK =
+            object(
+                    "look",
+                    "a look",
+                    field(
+                            "select",
+                            new Text(),
+                            "Selects a partition, topic, client, group or broker. The lesson view"
+                                    + " dims what is neither selected nor highlighted; a single"
+                                    + " client or group keeps its topics bright. The tab and the"
+                                    + " inspector show it. A broker can be an expression."),
+                    field(
+                            "highlight",
+                            new Items(new Text(), 1, ITEMS_MAX),
+                            "More partitions, topics, clients, groups or brokers that stay"
+                                    + " bright."),
+                    field(
+                            "zoom",
+                            new OneOf(List.of("matrix", "rows", "logs", "records")),
+                            "How much detail the picture of the cluster shows in Explore freely."
+                                    + " The lesson view shows as much as fits."),
+                    field(
+                            "tab",
+                            new OneOf(
+                                    List.of(
+                                            "timeline",
+                                            "logs",
+                                            "microscope",
+                                            "groups",
+                                            "transactions",
+                                            "ledger",
+                                            "quorum",
+                                            "wire",
+                                            "charts",
+                                            "checks",
+                                            "why")),
+                            "The tab to open below the picture. microscope is the same as logs."
+                                    + " checks and why open only in Explore freely."));
+
+    public static final ObjectSchema STEP =
+            object(
+                    "step",
+                    "a step",
+                    field(
+                            "narrate",
+                            new Prose(),
+                            "One or two sentences that the student reads before the step acts."),
+                    field(
+                            "look",
+                            new Part(LOOK),
+                            "What the window selects and highlights during the step."),
+                    field(
+                            "let",
+                            new Names(),
+                            "Names for values of expressions, taken before the step acts."),
+                    field(
+                            "ask",
+                            new Part(QUESTION),
+                            "A question that the student answers before the step acts."),
+                    field(
+                            "yourTurn",
+                            new Prose(),
+                            "Asks the student, in one sentence, to do the step's actions. The"
+                                    + " lesson does what the student leaves open."),
+                    field(
+                            "yourTurnUntil",
+                            CONDITION,
+                            "The student's turn is also over when this condition is true, for"
+                                    + " example when any broker is down. The other actions are left"
+                                    + " out."),
+                    field(
+                            "act",
+                            new Items(new Part(ActionSchema.ACTION), 0, ITEMS_MAX),
+                            "The actions of the step, in order."),
+                    field(
+                            "wait",
+                            new Items(new Part(WAIT), 0, ITEMS_MAX),
+                            "Conditions that must become true before the lesson continues."),
+                    field(
+                            "expect",
+                            new Items(new Part(FACT), 0, ITEMS_MAX),
+                            "Facts that are checked and shown to the student."),
+                    field("explain", new Prose(), "One or two sentences that explain the result."),
+                    field(
+                            "tryThis",
+                            new Prose(),
+                            "One thing that the student can try before continuing."),
+                    field(
+                            "running",
+                            new Bool(),
+                            "Whether the cluster continues while the step waits for the student."
+                                    + " Default: false."),
+                    field(
+                            "varies",
+                            new Bool(),
+                            "Whether the stage after the step differs from run to run, for example"
+                                + " because a producer keeps sending. Then play --compare checks"
+                                + " only the texts. Default: false."),
+                    field(
+                            "introduces",
+                            TERMS,
+                            "The terms that the step explains. From here on the picture shows"
+                                    + " their labels."),
+                    field(
+                            "repeat",
+                            new Text(),
+                            "The id of the lesson that teaches the answer. The last page offers it"
+                                    + " to students whose answer was wrong."),
+                    field(
+                            "notes",
+                            new Prose(),
+                            "What you want to say or ask when you teach a class. Only the speaker's"
+                                    + " window shows it."));
+
+    static final ObjectSchema CHAPTER =
+            object(
+                    "chapter",
+                    "a chapter",
+                    required("title", new Prose(), "The title of the chapter: a few words."),
+                    field(
+                            "throughout",
+                            new Items(new Part(FACT), 0, ITEMS_MAX),
+                            "Facts with always or never that are checked during the whole"
+                                    + " chapter."),
+                    required(
+                            "steps",
+                            new Items(new Part(STEP), 1, STEPS_MAX),
+                            "The steps of the chapter, in order."));
+
+    static final ObjectSchema TOPOLOGY =
+            object(
+                    "topology",
+                    "a topology",
+                    field(
+                            "brokers",
+                            new Whole(1, BROKERS_MAX).orElse(3),
+                            "The number of brokers. Default: 3."),
+                    field(
+                            "controllers",
+                            new Whole(0, BROKERS_MAX),
+                            "The number of controllers that are not brokers; their ids follow those"
+                                    + " of the brokers. Without them every broker is a controller"
+                                    + " too."),
+                    field(
+                            "racks",
+                            new Items(new Text(), 1, BROKERS_MAX),
+                            "The racks of the brokers, in order."),
+                    field("settings", new Settings(), "Kafka settings of all brokers."),
+                    field(
+                            "topics",
+                            new Items(new Part(ActionSchema.TOPIC), 0, ITEMS_MAX),
+                            "Topics that exist from the start."),
+                    field(
+                            "producers",
+                            new Items(new Part(ActionSchema.PRODUCER), 0, ITEMS_MAX),
+                            "Producers that run from the start."),
+                    field(
+                            "consumers",
+                            new Items(new Part(ActionSchema.CONSUMER), 0, ITEMS_MAX),
+                            "Consumers that run from the start."));
+
+    private static final ObjectSchema CHANGEABLE =
+            choice(
+                    "changeableSetting",
+                    "a setting that the student may change",
+                    Stream.of(Owner.values())
+                            .map(each -> each.name().toLowerCase(Locale.ROOT))
+                            .toList(),
+                    field("producer", new Text(), "The producer that has the setting."),
+                    field("consumer", new Text(), "The consumer that has the setting."),
+                    field("topic", new Text(), "The topic that has the setting."),
+                    field("partition", new Text(), "The partition whose replicas may move."),
+                    field("group", new Text(), "The group whose consumers may change."),
+                    required(
+                            "setting",
+                            new Text(),
+                            "A setting of Kafka, or one of: acks and keys of a producer, commit"
+                                    + " of a consumer, partitions of a topic, replicas of a"
+                                    + " partition, consumers of a group."),
+                    required(
+                            "values",
+                            new Items(new Scalar(), 2, VALUES_MAX),
+                            "The values to choose from, for example \"1\" and \"all\"."));
+
+    /// The fields of a step that do not need the student.
+    private static final ObjectSchema TEST_STEP =
+            object(
+                    "testStep",
+                    "a step of a test",
+                    Stream.of("narrate", "let", "act", "wait", "expect", "varies")
+                            .map(STEP::field)
+                            .toArray(Field[]::new));
+
+    private static final ObjectSchema CHALLENGE =
+            object(
+                    "challenge",
+                    "a challenge",
+                    required(
+                            "mayChange",
+                            new Items(new Part(CHANGEABLE), 1, SETTINGS_MAX),
+                            "What the student may change. The window refuses everything else."),
+                    field(
+                            "hints",
+                            new Items(new Prose(), 1, HINTS_MAX),
+                            "Hints, which the student sees one at a time."),
+                    required(
+                            "about",
+                            new Prose(),
+                            "What the test does, in one sentence, as the student reads it."),
+                    required(
+                            "test",
+                            new Items(new Part(TEST_STEP), 1, ITEMS_MAX),
+                            "The steps of the test, in order. A step checks its facts when the"
+                                    + " cluster has settled."),
+                    field(
+                            "solution",
+                            new Settings(),
+                            "Values that pass the test, as in { \"shop acks\": \"all\" }. Without a"
+                                    + " window, the challenge is played with them."),
+                    field(
+                            "success",
+                            new Prose(),
+                            "Why the cluster passes, in one or two sentences, for a student who has"
+                                    + " solved the challenge."));
+
+    private static final Kind TIMINGS =
+            new OneOf(Stream.of(TimingPreset.values()).map(TimingPreset::word).toList())
+                    .orElse(TimingPreset.CLASSROOM.word());
+
+    static final ObjectSchema LESSON =
+            choice(
+                    "lesson",
+                    "a lesson",
+                    List.of("chapters", "challenge"),
+                    field(
+                            "$schema",
+                            new Text(),
+                            "The path of the schema, schema.json. Editors use it to check and"
+                                    + " complete this file."),
+                    required("title", new Prose(), "The title of the lesson: a few words."),
+                    required(
+                            "summary",
+                            new Prose(),
+                            "What happens in the lesson, in one or two sentences."),
+                    field(
+                            "watchFor",
+                            new Prose(),
+                            "What the student should look at, in one sentence."),
+                    field(
+                            "level",
+                            new OneOf(List.of("first steps", "basics", "advanced"))
+                                    .orElse("basics"),
+                            "How difficult the lesson is. Default: basics."),
+                    field(
+                            "tags",
+                            new Items(new Prose(), 1, TAGS_MAX),
+                            "Words by which students find the lesson."),
+                    field(
+                            "timings",
+                            TIMINGS,
+                            "The length of timeouts: classroom is about ten times shorter than"
+                                    + " Kafka's defaults, production is Kafka's defaults. Default:"
+                                    + " classroom."),
+                    field(
+                            "minutes",
+                            new Whole(1, MINUTES_MAX),
+                            "How many minutes a student needs for the lesson."),
+                    field(
+                            "knows",
+                            TERMS,
+                            "The terms that earlier lessons have explained. The picture shows only"
+                                    + " labels of explained terms. Without this field it shows all"
+                                    + " labels, and in a lesson of the course those of the lessons"
+                                    + " before it."),
+                    required(
+                            "topology",
+                            new Part(TOPOLOGY),
+                            "The cluster and the clients at the start of the lesson."),
+                    field(
+                            "chapters",
+                            new Items(new Part(CHAPTER), 1, CHAPTERS_MAX),
+                            "The chapters of the lesson, in order."),
+                    field(
+                            "challenge",
+                            new Part(CHALLENGE),
+                            "Instead of chapters: the student changes the cluster until it passes a"
+                                    + " test."));
+
+    static final ObjectSchema COURSE_PART =
+            object(
+                    "part",
+                    "a part of a course",
+                    required(
+                            "title",
+                            new Prose(),
+                            "The title of this part of the course: a few words."),
+                    required(
+                            "about",
+                            new Prose(),
+                            "What students can do after this part, in one sentence."),
+                    required(
+                            "lessons",
+                            new Items(new Text(), 1, LESSONS_MAX),
+                            "The names of the lesson files without .json, in order."));
+
+    /// The file `course.json`.
+    static final ObjectSchema COURSE =
+            object(
+                    "course",
+                    "a course",
+                    required(
+                            "parts",
+                            new Items(new Part(COURSE_PART), 1, ITEMS_MAX),
+                            "The parts of the course, in order."));
+
+    private LessonSchema() {}
+}
