@@ -3,13 +3,18 @@ package dev.vitrine.ui;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.lecture.Lecture;
+import dev.vitrine.ui.lesson.LessonSidebar;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Question;
 
 /// Runs what keys request of a lesson, in both layouts. All methods are for the JavaFX thread.
 record LessonKeyActions(
-        LessonModel model, Lessons lessons, LessonLayout layout, Panels panels, Lecture presenter)
+        LessonModel model,
+        Lessons lessons,
+        LessonLayout layout,
+        LessonSidebar sidebar,
+        Lecture presenter)
         implements Keys.LessonActions {
     @Override
     public void lecture() {
@@ -47,10 +52,8 @@ record LessonKeyActions(
         }
         if (layout.isShown()) {
             layout.view().select(place);
-        } else if (asked.choices().isEmpty()) {
-            panels.typeAnswer(place);
-        } else if (place >= 1 && place <= asked.choices().size()) {
-            lessons.answer(asked.choices().get(place - 1).value());
+        } else {
+            sidebar.answer(place);
         }
         return true;
     }

@@ -18,7 +18,6 @@ import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.Node;
-import javafx.scene.control.TextField;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -192,15 +191,6 @@ final class Panels {
     void toggleMetrics() {
         metrics.setVisible(!metrics.isVisible());
         preferences.open(METRICS, metrics.isVisible());
-    }
-
-    /// Types a digit into the answer to a lesson's question.
-    void typeAnswer(int digit) {
-        if (fold(Side.LEFT).panel().lookup("#answer") instanceof TextField answer) {
-            answer.requestFocus();
-            answer.appendText(Integer.toString(digit));
-            answer.end();
-        }
     }
 
     /// In projector mode the stage gets more room. The panels are restored afterwards.

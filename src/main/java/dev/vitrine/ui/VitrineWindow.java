@@ -33,6 +33,7 @@ import dev.vitrine.ui.export.PictureExport;
 import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
+import dev.vitrine.ui.lesson.LessonSidebar;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.WindowModel;
@@ -41,7 +42,6 @@ import dev.vitrine.ui.panel.BusyNotice;
 import dev.vitrine.ui.panel.FaultForms;
 import dev.vitrine.ui.panel.InspectorPanel;
 import dev.vitrine.ui.panel.LessonList;
-import dev.vitrine.ui.panel.LessonPanel;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunFiles;
@@ -90,6 +90,7 @@ public final class VitrineWindow implements AutoCloseable {
     final Lessons lessons;
     private final Challenges challenges;
     private final LessonLayout layout;
+    private final LessonSidebar sidebar;
     final Panels panels;
     final Lecture lecture;
     private final RunFollower follower;
@@ -170,15 +171,21 @@ public final class VitrineWindow implements AutoCloseable {
 
         // The layout with all panels.
         glossary = glossary(stages);
-        LessonPanel lessonPanel = new LessonPanel(lesson, lessons, lessonList(own, glossary));
-        lessonPanel.followWhile(regions.frame().visibleProperty());
+        sidebar =
+                new LessonSidebar(
+                        lesson,
+                        actions,
+                        lessons::leave,
+                        lessonList(own, glossary),
+                        glossary,
+                        regions.frame().visibleProperty());
         panels =
                 new Panels(
                         preferences,
                         appearance,
                         view,
                         lesson.phaseProperty().isNotEqualTo(Phase.IDLE),
-                        lessonPanel,
+                        sidebar,
                         inspector,
                         tabs);
         panels.arrange(regions, bar.row(), notifications.pane(), films.bar(), timeBar, glossary);
@@ -264,7 +271,7 @@ public final class VitrineWindow implements AutoCloseable {
                         () -> layout.isShown() ? layout.view().glossary() : glossary,
                         savePicture);
         LessonKeyActions lessonKeys =
-                new LessonKeyActions(lesson, lessons, layout, panels, lecture);
+                new LessonKeyActions(lesson, lessons, layout, sidebar, lecture);
         new Keys(scene, runKeys, windowKeys, lessonKeys).install();
     }
 

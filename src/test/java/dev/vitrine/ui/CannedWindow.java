@@ -48,7 +48,6 @@ final class CannedWindow {
         LessonModel lesson = window.lesson();
         lesson.begin(
                 "Who leads next?",
-                "Watch the in-sync set.",
                 List.of("Three brokers, one topic", "The leader dies", "The old leader returns"));
         lesson.enterChapter(1);
         lesson.enterStep(

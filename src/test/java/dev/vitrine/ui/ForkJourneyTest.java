@@ -89,13 +89,13 @@ final class ForkJourneyTest {
             LessonModel lesson = open.window().lesson();
             open.startLesson("kill-the-leader");
             Await.until("the first sentence", () -> lesson.promptProperty().get() == Prompt.SHOW);
-            open.press("#continue");
+            open.press("#main-button");
             Await.until(
                     "the first step is over",
                     () -> lesson.promptProperty().get() == Prompt.CONTINUE);
             String first = Fx.on(() -> lesson.narrationProperty().get());
             long thenMs = open.shown().atMs();
-            open.press("#continue");
+            open.press("#main-button");
             Await.until("a question", () -> lesson.questionProperty().get() != null);
 
             forkAt(
@@ -114,7 +114,7 @@ final class ForkJourneyTest {
                             lesson.promptProperty().get() == Prompt.CONTINUE
                                     && lesson.narrationProperty().get().equals(first)
                                     && records(shown()) == 9);
-            open.press("#continue");
+            open.press("#main-button");
             Await.until("the question", () -> lesson.questionProperty().get() != null);
         }
     }

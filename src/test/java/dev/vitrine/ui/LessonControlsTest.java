@@ -139,7 +139,7 @@ final class LessonControlsTest {
             assertUnderscoresAreShown(window);
 
             model.welcomeProperty().set(null);
-            model.begin("my_title", "", List.of("my_chapter"));
+            model.begin("my_title", List.of("my_chapter"));
             ask(model, 1, CHOICE);
             window.layout().view().showCause("my_topic-0 has no leader.");
             assertUnderscoresAreShown(window);

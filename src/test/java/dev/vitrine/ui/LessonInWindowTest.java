@@ -11,10 +11,10 @@ import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.model.LessonModel.Verdict;
 
+import javafx.scene.Parent;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.Pane;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ final class LessonInWindowTest {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             open.startLesson("kill-the-leader");
             playToItsEnd(open);
-            String next = Fx.on(() -> ((Labeled) open.node("#next-lesson")).getText());
+            String next = Fx.on(() -> ((Labeled) open.node("#start-next")).getText());
             assertThat(next).isEqualTo("Next: What Kafka deletes");
             open.press("#leave-lesson");
             Await.until(
@@ -49,10 +49,9 @@ final class LessonInWindowTest {
     void aBrokerOnTheStageIsAnAnswerAndTheLastStepHasSomethingToTry() {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             open.startLesson("stale-metadata");
-            List<String> tried = playToItsEnd(open);
-            assertThat(tried)
-                    .hasSize(1)
-                    .first()
+            playToItsEnd(open);
+            assertThat(Fx.on(() -> proposals(open)))
+                    .singleElement()
                     .asString()
                     .contains("Restart broker 2 and send one more order");
         }
@@ -75,11 +74,9 @@ final class LessonInWindowTest {
         return ((ToggleButton) open.node(tab)).isSelected();
     }
 
-    /// @return what the lesson proposed to try, in its steps' order
-    private static List<String> playToItsEnd(OpenWindow open) {
+    private static void playToItsEnd(OpenWindow open) {
         LessonModel lesson = open.window().lesson();
         List<Check> seen = new ArrayList<>();
-        List<String> tried = new ArrayList<>();
         Phase phase = Phase.RUNNING;
         for (int turn = 0; turn < TURNS_MAX && phase == Phase.RUNNING; turn++) {
             Await.until("it is the student's turn", () -> isStudentsTurn(lesson));
@@ -93,9 +90,8 @@ final class LessonInWindowTest {
             } else {
                 if (Fx.on(() -> lesson.promptProperty().get()) == Prompt.CONTINUE) {
                     seen.addAll(Fx.on(() -> List.copyOf(lesson.checks())));
-                    tried.addAll(Fx.on(() -> proposals(open)));
                 }
-                open.press("#continue");
+                open.press("#main-button");
             }
         }
         assertThat(phase)
@@ -103,7 +99,6 @@ final class LessonInWindowTest {
                 .isEqualTo(Phase.FINISHED);
         assertThat(seen).isNotEmpty();
         assertThat(seen).extracting(Check::verdict).containsOnly(Verdict.HOLDS);
-        return tried;
     }
 
     private static boolean isStudentsTurn(LessonModel lesson) {
@@ -113,20 +108,24 @@ final class LessonInWindowTest {
                 || lesson.phaseProperty().get() != Phase.RUNNING;
     }
 
+    /// The texts below the heading "Try this".
     private static List<String> proposals(OpenWindow open) {
-        return open.window().scene().lookup("#try-this") instanceof Pane box
-                ? List.of(((Labeled) box.getChildren().getLast()).getText())
-                : List.of();
+        Parent column = open.node("#lesson #ending .v-sentence").getParent();
+        return column.getChildrenUnmodifiable().stream()
+                .map(part -> part instanceof Labeled text ? text.getText() : "")
+                .dropWhile(text -> !text.equals("Try this"))
+                .skip(1)
+                .toList();
     }
 
     /// With a click on the stage where that is one, else with the first choice, or with 5.
     private static void answer(OpenWindow open, Question asked) {
         if (asked.choices().isEmpty()) {
             Fx.on(() -> {
-                ((TextField) open.node("#answer")).setText("5");
+                ((TextField) open.node("#number")).setText("5");
                 return true;
             });
-            open.press("#give-answer");
+            open.press("#main-button");
             return;
         }
         Choice last = asked.choices().getLast();
@@ -142,7 +141,7 @@ final class LessonInWindowTest {
                                             .given(),
                                     last.value()));
         } else {
-            open.press(".v-choice");
+            open.press("#answer-1");
         }
     }
 

@@ -40,7 +40,7 @@ final class LessonsJourneyTest {
                             new Subject.OfPartition("orders", 0)
                                             .equals(open.window().model().selectionProperty().get())
                                     && zoom(open).equals("Logs"));
-            open.press("#chapter-2");
+            open.press("#step-2-1");
             Await.until("the second chapter", () -> tells(lesson, first, 1));
             assertThat(Fx.on(() -> lesson.chapters().getFirst().progress()))
                     .isEqualTo(LessonModel.Progress.DONE);

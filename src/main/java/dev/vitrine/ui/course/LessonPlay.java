@@ -42,7 +42,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// A lesson in the window. Passes the player's events to the model and the student's input to the
 /// player.
@@ -193,7 +192,7 @@ public final class LessonPlay implements Audience {
         }
     }
 
-    void answer(long answer) {
+    private void answer(long answer) {
         LessonModel.Question asked = lessonModel.questionProperty().get();
         if (asked != null && asked.waits()) {
             lessonModel.selectedProperty().set(null);
@@ -471,7 +470,6 @@ public final class LessonPlay implements Audience {
         if (!step.variation().isEmpty()) {
             variations.add(step.variation());
         }
-        show(() -> lessonModel.variationProperty().set(step.variation()));
     }
 
     @Override
@@ -504,7 +502,7 @@ public final class LessonPlay implements Audience {
                 lessonModel.finish();
                 lessonModel.endingProperty().set(ending());
                 lessonModel.enterStep(ending(outcome), List.of());
-                lessonModel.explanationProperty().set(allVariations());
+
             } else {
                 lessonModel.fail(say("The lesson stopped: %s.", outcome.broken()));
             }
@@ -571,13 +569,6 @@ public final class LessonPlay implements Audience {
             case Question.OfBroker _ -> say("Broker %d", given);
             case Question.OfNumber _ -> Long.toString(given);
         };
-    }
-
-    /// What the student can change and try again.
-    private String allVariations() {
-        return variations.stream()
-                .map(text -> say("Try this") + ": " + text)
-                .collect(Collectors.joining("\n\n"));
     }
 
     private String ending(Outcome outcome) {

@@ -21,7 +21,6 @@ import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Welcome;
-import dev.vitrine.ui.panel.LessonPanel;
 
 import javafx.application.Platform;
 import javafx.beans.property.ObjectProperty;
@@ -45,7 +44,7 @@ import java.util.stream.Stream;
 
 /// The lessons in the window: the list, their language, the user's progress, and the current
 /// lesson. All methods are for the JavaFX thread.
-public final class Lessons implements LessonPanel.Actions {
+public final class Lessons {
     private final WindowPreferences preferences;
     private final LessonModel model;
     private final Sessions sessions;
@@ -404,11 +403,6 @@ public final class Lessons implements LessonPanel.Actions {
         return step == 0 ? begun : new StepPosition(model.chapterProperty().get(), step);
     }
 
-    @Override
-    public void goTo(int chapter) {
-        goTo(chapter, 1);
-    }
-
     /// Shows the first screen: a running cluster, one thing to press, and the way to the lessons.
     ///
     /// @return false if there is none
@@ -444,7 +438,7 @@ public final class Lessons implements LessonPanel.Actions {
                                 : null);
     }
 
-    @Override
+    /// Does what the main button says.
     public void continueLesson() {
         if (model.welcomeProperty().get() == null) {
             sessions.continueLesson();
@@ -457,17 +451,11 @@ public final class Lessons implements LessonPanel.Actions {
         }
     }
 
-    @Override
     public void startNext() {
         next().ifPresent(id -> start(id.file(), 1));
     }
 
-    @Override
-    public void answer(long answer) {
-        sessions.answer(answer);
-    }
-
-    @Override
+    /// Returns to free play.
     public void leave() {
         sessions.askBeforeEnd(this::playFreely);
     }

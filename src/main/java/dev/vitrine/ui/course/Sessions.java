@@ -254,7 +254,7 @@ public final class Sessions {
             TimingPreset timings,
             @Nullable Origin origin,
             BiFunction<Session, LessonPlay, Audience> audience) {
-        lessonModel.begin(lesson.title(), lesson.watchFor(), List.of());
+        lessonModel.begin(lesson.title(), List.of());
         replace(
                 hub -> Session.open(lesson, timings, options.basePort(), hub),
                 origin,
@@ -496,12 +496,6 @@ public final class Sessions {
     void continueLesson() {
         if (play != null) {
             play.continueLesson();
-        }
-    }
-
-    void answer(long answer) {
-        if (play != null) {
-            play.answer(answer);
         }
     }
 

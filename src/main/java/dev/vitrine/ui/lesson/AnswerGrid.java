@@ -32,15 +32,17 @@ final class AnswerGrid extends GridPane {
 
     private final Question asked;
 
+    /// @param isNarrow whether there is room for only one column
     /// @param selected the value of the selected choice; null for none
     /// @param select receives the value of the pressed one
-    AnswerGrid(Question asked, @Nullable Long selected, LongConsumer select) {
+    AnswerGrid(Question asked, boolean isNarrow, @Nullable Long selected, LongConsumer select) {
         this.asked = asked;
         List<Choice> choices = asked.choices();
         setHgap(GAP);
         setVgap(GAP);
         int longest = choices.stream().mapToInt(each -> each.text().length()).max().orElse(0);
-        int columns = longest <= SHORT_CHARS ? Math.min(choices.size(), SIDE_BY_SIDE) : 2;
+        int fitting = longest <= SHORT_CHARS ? Math.min(choices.size(), SIDE_BY_SIDE) : 2;
+        int columns = isNarrow ? 1 : fitting;
         for (int i = 0; i < columns; i++) {
             ColumnConstraints column = new ColumnConstraints();
             column.setPercentWidth(100.0 / columns);

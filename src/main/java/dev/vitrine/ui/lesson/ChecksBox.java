@@ -9,6 +9,7 @@ import dev.vitrine.ui.theme.Styles;
 
 import javafx.beans.Observable;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -44,7 +45,17 @@ final class ChecksBox extends VBox {
                         case FAILS -> "✗ ";
                         case OPEN, SO_FAR -> "· ";
                     };
-            getChildren().add(PanelParts.text(sign + check.text()));
+            String state =
+                    switch (check.verdict()) {
+                        case OPEN -> say("not true yet");
+                        case SO_FAR -> say("true for now; the end of the step decides");
+                        case HOLDS -> say("holds");
+                        case FAILS -> say("does not hold");
+                    };
+            Label row = PanelParts.text(sign + check.text());
+            row.setAccessibleText(check.text() + " " + state);
+            row.setTooltip(new Tooltip(check.found().isEmpty() ? state : check.found()));
+            getChildren().add(row);
         }
         int held = model.heldProperty().get();
         getChildren().add(PanelParts.text(say("%d {fact|facts} held so far.", held)));

@@ -31,13 +31,26 @@ final class EndingPage extends VBox {
     private final LessonModel model;
     private final GlossaryPanel glossary;
     private final LessonView.Actions actions;
+    private final boolean isNarrow;
+
+    /// Starts the next lesson.
+    final Button next = PanelParts.button("");
 
     /// @param glossary opens at the new terms
-    EndingPage(LessonModel model, GlossaryPanel glossary, LessonView.Actions actions) {
+    /// @param isNarrow whether it is in the [LessonSidebar], which scrolls it and has the buttons
+    EndingPage(
+            LessonModel model,
+            GlossaryPanel glossary,
+            LessonView.Actions actions,
+            boolean isNarrow) {
         super(12);
         this.model = model;
         this.glossary = glossary;
         this.actions = actions;
+        this.isNarrow = isNarrow;
+        next.setId("start-next");
+        next.getStyleClass().add(LessonStyles.MAIN);
+        next.setOnAction(event -> actions.startNext());
         setId("ending");
         setFocusTraversable(true);
         setAccessibleRole(AccessibleRole.TEXT);
@@ -66,16 +79,22 @@ final class EndingPage extends VBox {
         } else if (ending != null) {
             fill(column, ending);
         }
+        next.setText(say("Next: %s", model.nextProperty().get()));
+        next.setVisible(!model.nextProperty().get().isEmpty());
+        getChildren().setAll(isNarrow ? List.of(column) : List.of(scrolled(column), buttons()));
+        if (ending != null && ending.asked() > 0 && !model.lectureProperty().get()) {
+            getChildren().add(1, new AnswerSaving(model, actions));
+        }
+    }
+
+    private static ScrollPane scrolled(VBox column) {
         ScrollPane scroll = new ScrollPane(column);
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.getStyleClass().add("v-quiet");
         scroll.setMinHeight(60);
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        getChildren().setAll(scroll, buttons());
-        if (ending != null && ending.asked() > 0 && !model.lectureProperty().get()) {
-            getChildren().add(1, new AnswerSaving(model, actions));
-        }
+        return scroll;
     }
 
     private void fill(VBox column, Ending ending) {
@@ -146,13 +165,8 @@ final class EndingPage extends VBox {
         });
         HBox row = new HBox(12, gap, again);
         row.setAlignment(Pos.CENTER_RIGHT);
-        String next = model.nextProperty().get();
-        if (!next.isEmpty()) {
-            Button start = PanelParts.button(say("Next: %s", next));
-            start.setId("start-next");
-            start.getStyleClass().add(LessonStyles.MAIN);
-            start.setOnAction(event -> actions.startNext());
-            row.getChildren().add(start);
+        if (next.isVisible()) {
+            row.getChildren().add(next);
         }
         return row;
     }

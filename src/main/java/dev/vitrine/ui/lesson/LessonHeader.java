@@ -4,7 +4,6 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Chapter;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Welcome;
 import dev.vitrine.ui.theme.Styles;
@@ -22,19 +21,16 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// The line above the stage: the way to the lessons, the progress, and the way to explore.
 final class LessonHeader extends HBox {
-    private static final double STEP_GAP = 4;
-    private static final double CHAPTER_GAP = 12;
 
     private final LessonModel model;
-    private final LessonView.Actions actions;
+
     private final Button lessons = new Button();
     private final Label title = new Label();
-    private final HBox progress = new HBox(STEP_GAP);
+    private final StepBars progress;
     private final Button back = new Button();
     private final ToggleButton halfSpeed = new ToggleButton();
     private final ToggleButton checks = new ToggleButton();
@@ -47,11 +43,10 @@ final class LessonHeader extends HBox {
 
     LessonHeader(LessonModel model, LessonView.Actions actions) {
         this.model = model;
-        this.actions = actions;
+        progress = new StepBars(model, actions);
         getStyleClass().add(LessonStyles.HEADER);
         title.getStyleClass().add(Styles.TITLE);
         title.setMinWidth(60);
-        progress.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         lessons.setId("to-lessons");
@@ -86,10 +81,8 @@ final class LessonHeader extends HBox {
                         model.phaseProperty(),
                         model.titleProperty(),
                         model.welcomeProperty(),
-                        model.chapters(),
                         model.challenge().lessonProperty(),
-                        model.challenge().hintProperty(),
-                        model.stepProperty())) {
+                        model.challenge().hintProperty())) {
             each.addListener(changed -> arrange());
         }
         arrange();
@@ -142,51 +135,10 @@ final class LessonHeader extends HBox {
                 checks,
                 model.phaseProperty().get() != Phase.IDLE && welcome == null && challenge == null);
         show(halfSpeed, welcome == null && challenge == null);
-        progress.getChildren().setAll(welcome == null ? steps() : List.of());
     }
 
     private static void show(Node node, boolean shown) {
         node.setVisible(shown);
         node.setManaged(shown);
-    }
-
-    /// A bar for each step. Pressing it replays the lesson up to there.
-    private List<Node> steps() {
-        List<Node> bars = new ArrayList<>();
-        List<Chapter> chapters = List.copyOf(model.chapters());
-        for (int chapter = 1; chapter <= chapters.size(); chapter++) {
-            Chapter each = chapters.get(chapter - 1);
-            for (int step = 1; step <= each.steps(); step++) {
-                Button bar = bar(chapter, step, each);
-                if (step == 1 && chapter > 1) {
-                    HBox.setMargin(bar, new javafx.geometry.Insets(0, 0, 0, CHAPTER_GAP));
-                }
-                bars.add(bar);
-            }
-        }
-        return bars;
-    }
-
-    private Button bar(int chapter, int step, Chapter of) {
-        Button bar = new Button();
-        bar.getStyleClass().add(LessonStyles.STEP);
-        int here = model.stepProperty().get();
-        switch (of.progress()) {
-            case DONE -> bar.getStyleClass().add(LessonStyles.STEP_PAST);
-            case NOW -> {
-                if (step < here) {
-                    bar.getStyleClass().add(LessonStyles.STEP_PAST);
-                } else if (step == here) {
-                    bar.getStyleClass().add(LessonStyles.STEP_HERE);
-                }
-            }
-            case TO_COME -> {}
-        }
-        String where = say("Chapter %d, step %d", chapter, step) + ": " + of.title();
-        bar.setId("step-" + chapter + "-" + step);
-        bar.setAccessibleText(where);
-        bar.setTooltip(new Tooltip(where));
-        bar.setOnAction(event -> actions.goTo(chapter, step));
-        return bar;
     }
 }

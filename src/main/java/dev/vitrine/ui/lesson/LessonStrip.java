@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /// The strip below the stage: what the student reads, the question with all answers, and one
@@ -37,6 +38,7 @@ final class LessonStrip extends Strip {
 
     private final GlossaryPanel glossary;
     private final Runnable press;
+    private final boolean isNarrow;
     private final VBox text = new VBox(LINE_GAP);
     private final TextField number = new TextField();
 
@@ -45,18 +47,27 @@ final class LessonStrip extends Strip {
 
     /// @param glossary opens at the terms of the texts
     /// @param press is called when the main button is pressed
-    LessonStrip(LessonModel model, GlossaryPanel glossary, Runnable press) {
+    /// @param isNarrow whether it is in the [LessonSidebar]. There the answers are in one column,
+    ///   and a choice is given at once.
+    LessonStrip(LessonModel model, GlossaryPanel glossary, Runnable press, boolean isNarrow) {
         super("lesson-strip", model);
         this.glossary = glossary;
         this.press = press;
+        this.isNarrow = isNarrow;
         number.setId("number");
         number.textProperty()
                 .addListener((of, before, now) -> {
                     if (!now.matches(DIGITS)) {
                         number.setText(before);
                     } else if (asksForNumber()) {
-                        model.selectedProperty()
-                                .set(now.matches("-?\\d+") ? Long.valueOf(now) : null);
+                        model.selectedProperty().set(typed());
+                    }
+                });
+        // The strip of the other layout has a field, too.
+        model.selectedProperty()
+                .subscribe(now -> {
+                    if (asksForNumber() && !Objects.equals(now, typed())) {
+                        number.setText(Objects.toString(now, ""));
                     }
                 });
         number.setOnAction(event -> press.run());
@@ -79,6 +90,17 @@ final class LessonStrip extends Strip {
             each.addListener(changed -> arrange());
         }
         arrange();
+    }
+
+    private @Nullable Long typed() {
+        return number.getText().matches("-?\\d+") ? Long.valueOf(number.getText()) : null;
+    }
+
+    private void choose(long answer) {
+        model.choose(answer);
+        if (isNarrow) {
+            press.run();
+        }
     }
 
     private void arrange() {
@@ -109,7 +131,10 @@ final class LessonStrip extends Strip {
         text.getChildren().setAll(welcome == null ? parts(asked, turn) : parts(welcome, turn));
         if (isNewQuestion && asked.choices().isEmpty()) {
             number.clear();
-            number.requestFocus();
+            // Beside the panels, the user may be typing into a form.
+            if (!isNarrow || hadFocus) {
+                number.requestFocus();
+            }
         } else if (hadFocus) {
             // Otherwise the focus would move to some other button, and Space would press that.
             requestFocus();
@@ -211,7 +236,8 @@ final class LessonStrip extends Strip {
 
     private Node answers(Question asked) {
         if (!asked.choices().isEmpty()) {
-            AnswerGrid grid = new AnswerGrid(asked, model.selectedProperty().get(), model::choose);
+            AnswerGrid grid =
+                    new AnswerGrid(asked, isNarrow, model.selectedProperty().get(), this::choose);
             grid.setId("answers");
             return grid;
         }
@@ -312,7 +338,7 @@ final class LessonStrip extends Strip {
         if (asked == null || !asked.waits() || place < 1 || place > asked.choices().size()) {
             return false;
         }
-        model.choose(asked.choices().get(place - 1).value());
+        choose(asked.choices().get(place - 1).value());
         return true;
     }
 

@@ -5,6 +5,7 @@ import java.net.URL;
 /// Style classes of `lesson.css`.
 public final class LessonStyles {
     static final String HEADER = "v-lesson-header";
+    static final String SIDEBAR = "v-lesson-sidebar";
     static final String STRIP = "v-lesson-strip";
     static final String SENTENCE = "v-sentence";
     static final String QUESTION = "v-question";

@@ -161,8 +161,8 @@ public final class LessonView extends BorderPane {
         this.model = model;
         this.glossary = glossary;
         this.header = new LessonHeader(model, actions);
-        this.strip = new LessonStrip(model, glossary, actions::press);
-        this.ending = new EndingPage(model, glossary, actions);
+        this.strip = new LessonStrip(model, glossary, actions::press, false);
+        this.ending = new EndingPage(model, glossary, actions, false);
         this.challenge = new ChallengeStrip(model, glossary, actions);
         this.stage = new ScaledDrawing(stage);
         setId("lesson-view");

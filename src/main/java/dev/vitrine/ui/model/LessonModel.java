@@ -32,8 +32,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// The content of the lesson view and of the lesson panel. The player's events change it; both show
-/// it.
+/// What the window shows of a lesson. The player's events change it.
 ///
 /// ```text
 /// IDLE ─start→ RUNNING ─→ FINISHED
@@ -206,10 +205,8 @@ public final class LessonModel {
     private final ObjectProperty<Glossary> glossary =
             new SimpleObjectProperty<>(this, "glossary", Glossary.NONE);
     private final StringProperty title = new SimpleStringProperty(this, "title", "");
-    private final StringProperty watchFor = new SimpleStringProperty(this, "watchFor", "");
     private final StringProperty narration = new SimpleStringProperty(this, "narration", "");
     private final StringProperty explanation = new SimpleStringProperty(this, "explanation", "");
-    private final StringProperty variation = new SimpleStringProperty(this, "variation", "");
     private final StringProperty next = new SimpleStringProperty(this, "next", "");
     private final IntegerProperty chapter = new SimpleIntegerProperty(this, "chapter");
     private final IntegerProperty held = new SimpleIntegerProperty(this, "held");
@@ -247,10 +244,9 @@ public final class LessonModel {
     private String votedLesson = "";
 
     /// Resets everything for a new lesson.
-    public void begin(String lesson, String watch, List<String> chapterTitles) {
+    public void begin(String lesson, List<String> chapterTitles) {
         begin(
                 lesson,
-                watch,
                 chapterTitles.stream()
                         .map(chapter -> new Chapter(chapter, Progress.TO_COME, 1))
                         .toList(),
@@ -266,7 +262,6 @@ public final class LessonModel {
         votedLesson = lesson.id();
         begin(
                 lesson.title(),
-                lesson.watchFor(),
                 (lesson.isChallenge() ? List.<Lesson.Chapter>of() : lesson.chapters())
                         .stream()
                                 .map(each ->
@@ -280,10 +275,8 @@ public final class LessonModel {
     }
 
     /// @param known the terms that are explained already; null if the stage shows all labels
-    private void begin(
-            String lesson, String watch, List<Chapter> toCome, @Nullable Set<Term> known) {
+    private void begin(String lesson, List<Chapter> toCome, @Nullable Set<Term> known) {
         title.set(lesson);
-        watchFor.set(watch);
         next.set("");
         held.set(0);
         chapter.set(0);
@@ -313,7 +306,6 @@ public final class LessonModel {
     public void enterStep(String words, List<String> facts) {
         narration.set(words);
         explanation.set("");
-        variation.set("");
         waitsFor.set("");
         prompt.set(Prompt.NONE);
         turn.set(null);
@@ -419,7 +411,6 @@ public final class LessonModel {
     public void fail(String why) {
         narration.set(why);
         explanation.set("");
-        variation.set("");
         prompt.set(Prompt.NONE);
         turn.set(null);
         waitsFor.set("");
@@ -429,7 +420,7 @@ public final class LessonModel {
 
     /// Returns to free play.
     public void leave() {
-        begin("", "", List.of());
+        begin("", List.of());
         challenge.leave();
         phase.set(Phase.IDLE);
     }
@@ -457,11 +448,6 @@ public final class LessonModel {
         return title;
     }
 
-    /// What to watch.
-    public StringProperty watchForProperty() {
-        return watchFor;
-    }
-
     /// One or two sentences.
     public StringProperty narrationProperty() {
         return narration;
@@ -470,11 +456,6 @@ public final class LessonModel {
     /// The explanation after the facts.
     public StringProperty explanationProperty() {
         return explanation;
-    }
-
-    /// What the student can change and try at the end of a step; may be empty.
-    public StringProperty variationProperty() {
-        return variation;
     }
 
     /// The title of the next lesson at the end of this one; empty for none.

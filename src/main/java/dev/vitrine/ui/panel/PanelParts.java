@@ -28,7 +28,7 @@ public final class PanelParts {
     }
 
     /// Its accessible text is the text in normal letters. To change it, set that.
-    static Label heading(String text) {
+    public static Label heading(String text) {
         Label heading = new Label();
         heading.setAccessibleText(text);
         heading.textProperty()
@@ -81,7 +81,7 @@ public final class PanelParts {
     /// A button with only an icon.
     ///
     /// @param text what it does, for the tooltip and screen readers
-    static Button iconButton(PanelIcon icon, String text, Runnable action) {
+    public static Button iconButton(PanelIcon icon, String text, Runnable action) {
         Button button = new Button();
         button.setGraphic(icon.node());
         button.getStyleClass().add(Styles.ICON);

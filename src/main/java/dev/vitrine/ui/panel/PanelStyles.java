@@ -33,13 +33,6 @@ public final class PanelStyles {
     static final String LESSON_STATE = "v-lesson-state";
     static final String LEVEL_REACHED = "v-level-reached";
     static final String LEVEL_BEYOND = "v-level-beyond";
-    static final String FACT = "v-fact";
-    static final String FACT_OPEN = "v-fact-open";
-    static final String FACT_HOLDS = "v-fact-holds";
-    static final String FACT_FAILS = "v-fact-fails";
-    static final String CHOICE = "v-choice";
-    static final String CHOICE_RIGHT = "v-choice-right";
-    static final String CHOICE_WRONG = "v-choice-wrong";
     static final String STORY_LIST = "v-story-list";
     static final String STORY_TIME = "v-story-time";
     static final String FORM = "v-form";

@@ -5,7 +5,7 @@
 ///
 /// 1. [InspectorPanel] shows the selected item, with [ActionButtons], [SettingsPart] and
 ///    [RecordsPart].
-/// 2. [LessonPanel] shows the current lesson, or the [LessonList].
+/// 2. [LessonList] shows the lessons to choose from.
 /// 3. [TimeBar] controls time and the shown moment, with [RunSlider] and [RunMenu].
 /// 4. [Drawer] has the tabs below the stage; its first one is the [ActivityPanel].
 /// 5. [AddPopovers] and [FaultForms] open forms, which are an [AddForm] in a [Popover].

@@ -21,9 +21,6 @@ public final class Styles {
     /// The title of what is inspected.
     public static final String TITLE = "v-title";
 
-    /// The one sentence of narration.
-    public static final String NARRATION = "v-narration";
-
     public static final String MUTED = "v-muted";
     public static final String STRONG = "v-strong";
     public static final String MONO = "v-mono";

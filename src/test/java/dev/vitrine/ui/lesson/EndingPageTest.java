@@ -83,7 +83,7 @@ final class EndingPageTest {
         var glossary =
                 new GlossaryPanel(
                         model, new SimpleObjectProperty<>(), (name, then) -> {}, started::add);
-        EndingPage page = new EndingPage(model, glossary, actions(started));
+        EndingPage page = new EndingPage(model, glossary, actions(started), false);
         new Scene(page, 800, 400);
         page.applyCss();
         page.layout();

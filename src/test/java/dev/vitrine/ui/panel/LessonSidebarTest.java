@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.lesson.LessonSidebar;
+import dev.vitrine.ui.lesson.LessonStyles;
+import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
 import dev.vitrine.ui.model.LessonModel.Choice;
@@ -12,6 +16,7 @@ import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.model.LessonModel.Verdict;
 import dev.vitrine.ui.theme.Theme;
 
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -23,33 +28,35 @@ import javafx.scene.text.Text;
 
 import org.junit.jupiter.api.Test;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// The lesson's panel shows its model and passes on what the student does.
-final class LessonPanelTest {
+/// Beside all panels, the lesson view's parts show the lesson and pass on what the student does.
+final class LessonSidebarTest {
     private final List<String> asked = new ArrayList<>();
     private final LessonModel model = new LessonModel();
 
     @Test
-    void chaptersAreWaysBackAndForth() {
+    void stepsAreWaysBackAndForth() {
         Fx.on(() -> {
-            LessonPanel panel = panel();
-            model.begin("Kill the leader", "Watch it.", List.of("One", "Two"));
+            LessonSidebar panel = panel();
+            model.begin("Kill the leader", List.of("One", "Two"));
             model.enterChapter(0);
-            button(panel, "#chapter-2").fire();
+            button(panel, "#step-2-1").fire();
             button(panel, "#restart-lesson").fire();
+            button(panel, "#leave-lesson").fire();
             return asked;
         });
-        assertThat(asked).containsExactly("go to 2", "go to 1");
+        assertThat(asked).containsExactly("goTo [2, 1]", "goTo [1, 1]", "leave");
     }
 
     @Test
     void factsTickAsTheyComeTrueAndTheVerdictStands() {
         Fx.on(() -> {
             panel();
-            model.begin("Kill the leader", "", List.of("One"));
+            model.begin("Kill the leader", List.of("One"));
             model.enterStep("A sentence.", List.of("It holds.", "It fails."));
             model.preview("It holds.", true);
             model.preview("It fails.", true);
@@ -69,23 +76,23 @@ final class LessonPanelTest {
     @Test
     void continueWaitsForTheLesson() {
         Fx.on(() -> {
-            LessonPanel panel = panel();
-            model.begin("Kill the leader", "Watch it.", List.of("One", "Two"));
+            LessonSidebar panel = panel();
+            model.begin("Kill the leader", List.of("One", "Two"));
             model.enterStep("A sentence.", List.of("A fact."));
-            button(panel, "#continue").fire();
+            button(panel, "#main-button").fire();
             model.promptProperty().set(Prompt.CONTINUE);
-            button(panel, "#continue").fire();
+            button(panel, "#main-button").fire();
             return asked;
         });
-        assertThat(asked).containsExactly("go on");
+        assertThat(asked).containsExactly("press");
     }
 
     @Test
     void questionTakesOneAnswerAndRevealsTheTruth() {
         List<String> words =
                 Fx.on(() -> {
-                    LessonPanel panel = panel();
-                    model.begin("Kill the leader", "", List.of("One"));
+                    LessonSidebar panel = panel();
+                    model.begin("Kill the leader", List.of("One"));
                     Question question =
                             Question.of(
                                     "Who leads next?",
@@ -93,28 +100,26 @@ final class LessonPanelTest {
                                             new Choice("Broker 1", 1, null),
                                             new Choice("Broker 3", 3, null)));
                     model.questionProperty().set(question);
-                    button(panel, "#choice-1").fire();
+                    assertThat(texts(panel)).contains("Who leads next?");
+                    button(panel, "#answer-1").fire();
                     model.questionProperty().set(question.answer(1));
-                    assertThat(button(panel, "#choice-3").isMouseTransparent()).isTrue();
+                    assertThat(texts(panel)).doesNotContain("Who leads next?");
+                    assertThat(panel.lookup("#answer-2")).isNull();
                     model.questionProperty().set(question.answer(1).reveal(3, "Broker 3"));
                     model.explanationProperty().set("It is the next in line.");
                     return texts(panel);
                 });
-        assertThat(asked).containsExactly("answer 1");
+        assertThat(asked).containsExactly("press 1");
         assertThat(words)
-                .containsSubsequence(
-                        "Who leads next?",
-                        "Not quite. It was: Broker 3",
-                        "It is the next in line.");
+                .containsSubsequence("Not quite. It was: Broker 3", "It is the next in line.");
     }
 
     @Test
     void inALowPanelAQuestionIsSeenWithItsAnswersAndTheNextStepFromItsBeginning() {
         Fx.on(() -> {
-            LessonPanel panel = panel();
-            panel.getScene().getStylesheets().add(PanelStyles.sheet());
+            LessonSidebar panel = panel();
             panel.resize(290, 420);
-            model.begin("Kill the leader", "", List.of("One", "Two", "Three"));
+            model.begin("Kill the leader", List.of("One", "Two", "Three"));
             model.enterStep("A sentence that goes on and on. ".repeat(6), List.of("A fact."));
             model.questionProperty()
                     .set(
@@ -123,10 +128,10 @@ final class LessonPanelTest {
                                     List.of(
                                             new Choice("Broker 1", 1, null),
                                             new Choice("Broker 3", 3, null))));
-            assertSeen(panel, "#choice-3");
+            assertSeen(panel, "#answer-2");
             model.questionProperty().set(null);
             model.enterStep("Another sentence that goes on. ".repeat(6), List.of("A fact."));
-            assertSeen(panel, "#narration");
+            assertSeen(panel, "#sentence");
             return 0;
         });
     }
@@ -135,25 +140,25 @@ final class LessonPanelTest {
     @Test
     void chapterTitlesOfEveryLengthAreShownWhole() {
         Fx.on(() -> {
-            LessonPanel panel = panel();
-            panel.getScene().getStylesheets().add(PanelStyles.sheet());
+            LessonSidebar panel = panel();
             panel.resize(290, 600);
             for (int letters = 1; letters <= 40; letters++) {
                 String title = "One answer makes a " + "i".repeat(letters);
-                model.begin("Kill the leader", "", List.of(title));
+                model.begin("Kill the leader", List.of(title));
+                model.enterChapter(0);
                 panel.applyCss();
                 panel.layout();
-                Button row = button(panel, "#chapter-1");
+                Parent row = (Parent) Objects.requireNonNull(panel.lookup(".v-strong"));
                 assertThat(row.getChildrenUnmodifiable())
                         .filteredOn(Text.class::isInstance)
                         .extracting(text -> ((Text) text).getText().replace('\n', ' '))
-                        .containsExactly(title);
+                        .containsExactly("Chapter 1: " + title);
             }
             return 0;
         });
     }
 
-    private static void assertSeen(LessonPanel panel, String css) {
+    private static void assertSeen(LessonSidebar panel, String css) {
         panel.applyCss();
         panel.layout();
         Node node = Objects.requireNonNull(panel.lookup(css), css);
@@ -184,79 +189,85 @@ final class LessonPanelTest {
     @Test
     void numberIsAnsweredOnlyWithANumber() {
         Fx.on(() -> {
-            LessonPanel panel = panel();
-            model.begin("Kill the leader", "", List.of("One"));
+            LessonSidebar panel = panel();
+            model.begin("Kill the leader", List.of("One"));
             model.questionProperty().set(Question.of("How many?", List.of()));
             panel.applyCss();
             panel.layout();
-            TextField field = (TextField) Objects.requireNonNull(panel.lookup("#answer"), "field");
+            TextField field = (TextField) Objects.requireNonNull(panel.lookup("#number"), "field");
             field.setText("five");
-            button(panel, "#give-answer").fire();
-            assertThat(texts(panel)).contains("Use digits: 5, not five.");
-            field.setText(" 5 ");
-            button(panel, "#give-answer").fire();
+            button(panel, "#main-button").fire();
+            assertThat(field.getText()).isEmpty();
+            field.setText("5");
+            button(panel, "#main-button").fire();
             return asked;
         });
-        assertThat(asked).containsExactly("answer 5");
+        assertThat(asked).containsExactly("press 5");
+    }
+
+    @Test
+    void numberThatWasTypedInTheOtherLayoutIsShown() {
+        String shown =
+                Fx.on(() -> {
+                    LessonSidebar panel = panel();
+                    model.begin("Kill the leader", List.of("One"));
+                    model.ask(Question.of("How many?", List.of()));
+                    model.selectedProperty().set(12L);
+                    return ((TextField) Objects.requireNonNull(panel.lookup("#number"))).getText();
+                });
+        assertThat(shown).isEqualTo("12");
     }
 
     @Test
     void factsTickAndAreCounted() {
         List<String> words =
                 Fx.on(() -> {
-                    LessonPanel panel = panel();
-                    model.begin("Kill the leader", "", List.of("One"));
+                    LessonSidebar panel = panel();
+                    model.begin("Kill the leader", List.of("One"));
                     model.enterStep("A sentence.", List.of("It holds.", "It fails."));
                     model.showResult(new Check("It holds.", Verdict.HOLDS, "3"));
                     model.showResult(new Check("It fails.", Verdict.FAILS, "4"));
                     return texts(panel);
                 });
-        assertThat(words).contains("It holds.", "It fails.", "1 fact held so far.");
+        assertThat(words).contains("✓ It holds.", "✗ It fails.", "1 fact held so far.");
         assertThat(model.checks())
                 .extracting(Check::verdict)
                 .containsExactly(Verdict.HOLDS, Verdict.FAILS);
     }
 
-    private LessonPanel panel() {
-        LessonPanel panel =
-                new LessonPanel(
+    private LessonSidebar panel() {
+        LessonView.Actions actions =
+                (LessonView.Actions)
+                        Proxy.newProxyInstance(
+                                LessonSidebarTest.class.getClassLoader(),
+                                new Class<?>[] {LessonView.Actions.class},
+                                (_, method, values) -> {
+                                    Object with =
+                                            values == null
+                                                    ? model.selectedProperty().get()
+                                                    : List.of(values);
+                                    asked.add(method.getName() + (with == null ? "" : " " + with));
+                                    return null;
+                                });
+        LessonSidebar panel =
+                new LessonSidebar(
                         model,
-                        new LessonPanel.Actions() {
-                            @Override
-                            public void goTo(int chapter) {
-                                asked.add("go to " + chapter);
-                            }
-
-                            @Override
-                            public void continueLesson() {
-                                asked.add("go on");
-                            }
-
-                            @Override
-                            public void startNext() {
-                                asked.add("next");
-                            }
-
-                            @Override
-                            public void answer(long answer) {
-                                asked.add("answer " + answer);
-                            }
-
-                            @Override
-                            public void leave() {
-                                asked.add("leave");
-                            }
-                        },
+                        actions,
+                        () -> asked.add("leave"),
                         LessonListTest.list(
-                                new SimpleObjectProperty<>(LessonListTest.catalogue()), asked));
+                                new SimpleObjectProperty<>(LessonListTest.catalogue()), asked),
+                        new GlossaryPanel(
+                                model, new SimpleObjectProperty<>(), (_, _) -> {}, _ -> {}),
+                        new SimpleBooleanProperty(true));
         Scene scene = new Scene(panel, 300, 700);
         Theme.DARK.applyTo(scene);
+        scene.getStylesheets().addAll(PanelStyles.sheet(), LessonStyles.sheet());
         panel.applyCss();
         panel.layout();
         return panel;
     }
 
-    private static Button button(LessonPanel panel, String id) {
+    private static Button button(LessonSidebar panel, String id) {
         panel.applyCss();
         panel.layout();
         return (Button) Objects.requireNonNull(panel.lookup(id), id);
