@@ -210,6 +210,18 @@ final class ArchitectureTest {
     }
 
     @Test
+    void logIsDrawnWithoutAWindow() {
+        String reason = "the stage and the views share it, and it only computes shapes";
+        check(
+                none(
+                        "dev.vitrine.ui.log..",
+                        reason,
+                        "javafx..",
+                        "dev.vitrine.ui.stage..",
+                        "dev.vitrine.ui.view.."));
+    }
+
+    @Test
     void packagesHaveNoCycles() {
         check(
                 slices().matching("dev.vitrine.(**)")

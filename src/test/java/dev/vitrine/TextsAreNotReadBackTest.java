@@ -41,7 +41,7 @@ final class TextsAreNotReadBackTest {
                     "split");
 
     private static final List<String> PACKAGES =
-            List.of("projection", "ui/view", "ui/stage", "ui/model", "player");
+            List.of("projection", "ui/view", "ui/stage", "ui/log", "ui/model", "player");
 
     /// By class: what it reads.
     private static final Map<String, String> ALLOWED =
@@ -63,6 +63,8 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.ConfigWarnings", "the value of cleanup.policy"),
                     Map.entry("ui.model.Forms", "what a person types"),
                     Map.entry("ui.model.FrameText", "Kafka's name of an API"),
+                    Map.entry(
+                            "ui.log.RecordText", "the key and value of a record, to shorten them"),
                     Map.entry("ui.model.Limits", "lines of limits.txt"),
                     Map.entry("ui.model.Naming", "what a person types"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
@@ -71,9 +73,6 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.stage.ProducerSummary", "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.RecordNoun", "whether the name of a topic is a plural"),
                     Map.entry("ui.stage.RecordMeasures", "a producer's keys, to measure them"),
-                    Map.entry(
-                            "ui.stage.RecordText",
-                            "the key and value of a record, to shorten them"),
                     Map.entry("ui.view.timeline.TimelineViewState", "what a person searches for"),
                     Map.entry("ui.view.wire.FieldRows", "names of fields in Kafka's protocol"),
                     Map.entry("ui.view.wire.FieldText", "names of fields in Kafka's protocol"),

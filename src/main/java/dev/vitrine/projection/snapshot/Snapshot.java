@@ -434,6 +434,20 @@ public record Snapshot(
         public boolean contains(long offset) {
             return from <= offset && offset < to;
         }
+
+        /// Whether one of the ranges contains an offset.
+        public static boolean contains(List<Range> ranges, long offset) {
+            for (Range range : ranges) {
+                if (range.contains(offset)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        public boolean overlaps(Range other) {
+            return Math.max(from, other.from) < Math.min(to, other.to);
+        }
     }
 
     /// Records that a follower truncated.

@@ -12,7 +12,8 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.stage.LogStripDrawing.ReplicaRole;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
@@ -125,7 +126,7 @@ final class CardGlyphs {
     private void details(
             NodeView node, PartitionView partition, Box tile, ReplicaShape replicaShape) {
         TopicPartition id = partition.id();
-        ReplicaRole role = StageContent.role(node, partition);
+        ReplicaRole role = ReplicaRole.of(node, partition);
         Subject.OfReplica subject = new Subject.OfReplica(id.topic(), id.partition(), node.id());
         Box glyph = replicaShape.box();
         Signs signs = new Signs();

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import static dev.vitrine.text.Texts.say;
-
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -14,9 +12,9 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.stage.LogStripDrawing.Lane;
-import dev.vitrine.ui.stage.LogStripDrawing.ReplicaRole;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
@@ -28,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Draws the rows of the brokers' cards: partition, role, log, log end offset. The log is a bar at
-/// [ZoomLevel#ROWS] and cells at [ZoomLevel#LANES]. [RecordRows] draws those at
+/// [ZoomLevel#ROWS] and squares at [ZoomLevel#LANES]. [RecordRows] draws those at
 /// [ZoomLevel#RECORDS].
 ///
 /// Rows keep their order as long as all fit. Otherwise the unhealthy ones come first.
@@ -46,9 +44,7 @@ final class CardRows {
     private final Highlight highlight;
     private final List<ReplicaShape> replicaShapes;
     private final RowMeasures measures;
-    private final LogStripDrawing lanes;
-    private final RecordContents contents;
-    private final LogBarDrawing bars;
+    private final StageLogs logs;
     private final RecordRows records;
     private final Map<Integer, List<PartitionView>> orderedOn = new LinkedHashMap<>();
     private final Map<Subject, Double> rowY = new LinkedHashMap<>();
@@ -69,10 +65,8 @@ final class CardRows {
         this.highlight = highlight;
         this.replicaShapes = replicaShapes;
         this.measures = RowMeasures.of(drawing::width, content, geometry);
-        this.lanes = new LogStripDrawing(drawing, palette, content, contents, wanted);
-        this.contents = contents;
-        this.bars = new LogBarDrawing(drawing, palette, content.nowMs());
-        this.records = new RecordRows(drawing, palette, content, geometry, contents, wanted);
+        this.logs = new StageLogs(drawing, palette, content, contents, wanted);
+        this.records = new RecordRows(logs, geometry);
     }
 
     double padding() {
@@ -136,7 +130,7 @@ final class CardRows {
     private void row(NodeView node, PartitionView partition, Box card, double y, Ink ground) {
         TopicPartition id = partition.id();
         Subject.OfReplica subject = new Subject.OfReplica(id.topic(), id.partition(), node.id());
-        ReplicaRole role = StageContent.role(node, partition);
+        ReplicaRole role = ReplicaRole.of(node, partition);
         Tint on = Tint.of(ground);
         Box band =
                 new Box(
@@ -210,7 +204,7 @@ final class CardRows {
             double y,
             Tint on,
             Signs signs) {
-        ReplicaRole role = StageContent.role(node, partition);
+        ReplicaRole role = ReplicaRole.of(node, partition);
         drawing.labelRight(
                 card.right() - measures.padding(),
                 y,
@@ -225,24 +219,12 @@ final class CardRows {
                         measures.laneWidth(card.width()),
                         measures.cellHeight());
         boolean asBar = geometry.level() == ZoomLevel.ROWS;
-        double pitch = asBar ? LogBarDrawing.pitch(box.width()) : measures.cellPitch();
-        int cells = asBar ? LogBarDrawing.RECORDS : measures.cells(card.width());
-        LogStripWindow window = LogStripWindow.of(partition, cells, content.nowMs());
+        double pitch = asBar ? measures.barPitch(card.width()) : measures.cellPitch();
+        int columns = asBar ? RowMeasures.BAR_RECORDS : measures.cells(card.width());
+        StageLogs.Room room = new StageLogs.Room(box, pitch, columns, on);
+        OffsetWindow window = logs.draw(node, partition, log, room, signs).track().window();
+        double end = window.x(Math.clamp(log.logEndOffset(), window.from(), window.to()));
         Ink hue = Ink.hue(content.hue(partition.id()));
-        Lane lane = new Lane(box, pitch, log, longest(partition), window, role, hue, on, signs);
-        if (asBar) {
-            bars.draw(lane);
-        } else {
-            if (!log.transactions().isEmpty()) {
-                // Only a record says to which transaction it belongs.
-                contents.want(partition, log, node.isUp(), window.from(), window.to());
-            }
-            lanes.draw(lane);
-            if (partition.isOffline() && node.isUp() && log.lost().isEmpty()) {
-                noLeader(lane, log, y);
-            }
-        }
-        double end = lane.x(Math.clamp(log.logEndOffset(), window.from(), window.to()));
         Box extent =
                 new Box(
                         box.x(),
@@ -250,20 +232,6 @@ final class CardRows {
                         StageGeometry.clamp(end - box.x(), measures.cellPitch(), box.width()),
                         box.height());
         replicaShapes.add(ReplicaShape.of(content, palette, node, partition, extent, hue, on));
-    }
-
-    /// The highest log end offset of its replicas.
-    private static long longest(PartitionView partition) {
-        return partition.logs().stream().mapToLong(ReplicaView::logEndOffset).max().orElse(0);
-    }
-
-    private void noLeader(Lane lane, ReplicaView log, double y) {
-        double x = lane.x(Math.max(lane.window().from(), log.logEndOffset())) + 8;
-        if (x + drawing.width(say(Signs.NO_LEADER), TextStyle.SMALL_STRONG) <= lane.box().right()) {
-            drawing.label(
-                    x, y, say(Signs.NO_LEADER), TextStyle.SMALL_STRONG, Ink.DANGER_TEXT, lane.on());
-            lane.signs().add(Signs.NO_LEADER);
-        }
     }
 
     private void label(Box card, double y, PartitionView partition, ReplicaRole role, Tint on) {

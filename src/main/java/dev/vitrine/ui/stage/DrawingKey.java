@@ -13,6 +13,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.log.Truncation;
 import dev.vitrine.ui.theme.Palette;
 
 import org.jspecify.annotations.Nullable;
@@ -152,6 +153,6 @@ record DrawingKey(
     }
 
     private static boolean hasGhost(ReplicaView log, long nowMs) {
-        return log.ghosts().stream().anyMatch(ghost -> LogStripWindow.isFresh(ghost, nowMs));
+        return log.ghosts().stream().anyMatch(ghost -> Truncation.isFresh(ghost, nowMs));
     }
 }

@@ -6,6 +6,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.Comparator;

@@ -8,6 +8,10 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
@@ -44,28 +48,29 @@ final class ReadLines {
         this.contents = contents;
     }
 
-    void draw(RecordLane lane, List<Reader> readers) {
-        long end = Math.min(lane.to(), lane.log().logEndOffset());
-        long from = Math.max(lane.first(), lane.log().logStartOffset());
-        for (long offset = from; offset < end && !readers.isEmpty(); offset++) {
-            RecordRow row = contents.row(lane.log(), offset);
-            RecordFate fate = row == null || row.id() == null ? null : contents.fate(row.id());
-            if (fate != null) {
-                long coming = content.onTheWay(lane.partition().id(), offset);
-                int times = (int) Math.max(0, fate.consumed() - coming);
-                boolean isAborted = TransactionPart.of(lane.log(), row) == TransactionPart.ABORTED;
-                List<Reader> able =
-                        readers.stream()
-                                .filter(reader -> !isAborted || !reader.skipsAborted())
-                                .toList();
-                draw(lane, offset, able.isEmpty() ? readers : able, able.isEmpty() ? 0 : times);
-            }
+    void draw(LogDrawing log, List<Reader> readers) {
+        if (!readers.isEmpty()) {
+            log.eachCell((cell, box) -> draw(log.row(), cell, box, readers));
         }
+    }
+
+    private void draw(LogRow row, Cell cell, Box box, List<Reader> readers) {
+        RecordRow record = cell.record();
+        RecordFate fate = record == null || record.id() == null ? null : contents.fate(record.id());
+        if (fate == null || cell.ghost() != null || cell.state() == RecordState.DELETED) {
+            return;
+        }
+        long offset = cell.offset();
+        int times = (int) Math.max(0, fate.consumed() - content.onTheWay(row.log().id(), offset));
+        boolean isAborted = cell.part() == TransactionPart.ABORTED;
+        List<Reader> able =
+                readers.stream().filter(reader -> !isAborted || !reader.skipsAborted()).toList();
+        draw(row, offset, box, able.isEmpty() ? readers : able, able.isEmpty() ? 0 : times);
     }
 
     /// @param times how often all groups together read the record. The ledger does not tell them
     ///   apart, so a record that one group skipped and another one read twice looks read by both.
-    private void draw(RecordLane lane, long offset, List<Reader> readers, int times) {
+    private void draw(LogRow row, long offset, Box cell, List<Reader> readers, int times) {
         List<Reader> past = readers.stream().filter(reader -> reader.hasPassed(offset)).toList();
         if (times == 0 && past.isEmpty()) {
             return;
@@ -75,7 +80,6 @@ final class ReadLines {
                         ? Reading.SKIPPED
                         : times > Math.max(1, past.size()) ? Reading.READ_TWICE : Reading.READ;
         List<Reader> whose = past.isEmpty() ? readers.subList(0, 1) : past;
-        Box cell = lane.cell(offset);
         double y = cell.bottom() + TOP;
         int lines = reading == Reading.SKIPPED ? 1 : Math.min(times, LINES_MAX);
         for (int i = 0; i < lines; i++) {
@@ -84,7 +88,7 @@ final class ReadLines {
         }
         drawing.add(
                 new DrawnElement(
-                        lane.id("read", offset),
+                        row.id("read") + "-" + offset,
                         DrawnElement.Role.READING,
                         reading.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                         reading.name(),

@@ -16,6 +16,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
@@ -170,13 +171,13 @@ final class ReaderMarks {
             Ink ink,
             Subject subject) {}
 
-    void draw(RecordLane lane, List<Reader> readers) {
+    void draw(ReplicaView log, LogTrack track, List<Reader> readers) {
         List<Box> taken = new ArrayList<>();
         List<Mark> marks = new ArrayList<>();
-        if (isHeldBack(lane.log()) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
-            marks.add(lastStableOffset(lane));
+        if (isHeldBack(log) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
+            marks.add(lastStableOffset(log));
         }
-        readers.forEach(reader -> add(reader, lane.partition().id(), marks));
+        readers.forEach(reader -> add(reader, log.id(), marks));
         // Signs alone come last, where there is room.
         marks.sort(Comparator.comparing(mark -> mark.text.isEmpty()));
         int lines = lines(content);
@@ -184,8 +185,8 @@ final class ReaderMarks {
             double sign = drawing.width(SIGN, TextStyle.MONO);
             double text = drawing.width(mark.text, TextStyle.SMALL_STRONG);
             double width = mark.text.isEmpty() ? sign : sign + SIGN_GAP + text;
-            Box all = lane.box();
-            double cell = lane.cell(mark.offset).centreX();
+            Box all = track.box();
+            double cell = track.cell(mark.offset).centreX();
             double centre = StageGeometry.clamp(cell, all.x() + sign / 2, all.right() - sign / 2);
             boolean isTextFirst = centre - sign / 2 + width > all.right();
             double x = isTextFirst ? centre + sign / 2 - width : centre - sign / 2;
@@ -195,7 +196,7 @@ final class ReaderMarks {
                 Box box = new Box(x, y, width, RecordMeasures.MARK);
                 if (taken.stream().allMatch(other -> isApart(other, box))) {
                     taken.add(box);
-                    draw(mark, box, isTextFirst, sign, lane.on());
+                    draw(mark, box, isTextFirst, sign, track.on());
                     break;
                 }
             }
@@ -229,9 +230,9 @@ final class ReaderMarks {
                         mark.subject));
     }
 
-    private Mark lastStableOffset(RecordLane lane) {
-        TopicPartition id = lane.partition().id();
-        long stable = lane.log().lastStableOffset();
+    private Mark lastStableOffset(ReplicaView log) {
+        TopicPartition id = log.id();
+        long stable = log.lastStableOffset();
         String text = say("last stable offset: %s", NumberFormats.grouped(stable));
         return new Mark(
                 "last-stable-offset-" + id,

@@ -1,34 +1,23 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.log.LogRecords;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 
 import org.jspecify.annotations.Nullable;
 
-/// The records in the logs, which a snapshot does not contain. All methods return at once.
-public interface RecordContents {
+/// What the stage knows of the records and their readers. All methods return at once.
+public interface RecordContents extends LogRecords {
     /// Requests the records of a replica between two offsets, if they are unknown.
     ///
     /// @param up whether its node runs
     /// @param to exclusive
     void want(PartitionView partition, ReplicaView log, boolean up, long from, long to);
-
-    /// Null while the record is unknown.
-    @Nullable RecordRow row(ReplicaView log, long offset);
-
-    /// A record that was truncated from a log; null if it was not read before.
-    default @Nullable RecordRow truncatedRow(ReplicaView log, Ghost ghost, long offset) {
-        return null;
-    }
-
-    /// Whether the log was read there and has no record at this offset.
-    boolean isGap(ReplicaView log, long offset);
 
     /// What became of a record; null when nothing is known.
     @Nullable RecordFate fate(RecordId id);

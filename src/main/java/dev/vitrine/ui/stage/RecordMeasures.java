@@ -3,10 +3,12 @@ package dev.vitrine.ui.stage;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.CellLabel;
+import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.Truncation;
 
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -22,7 +24,7 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
     static final double PADDING = 15;
 
     /// Between two cells. The line of the high watermark fits in.
-    static final double GAP = 3;
+    static final double GAP = Detail.NAMED.gap();
 
     /// Up to this number all records of a log are drawn.
     static final int RECORDS = 20;
@@ -45,7 +47,7 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
     private static final int FEW_RECORDS = 15;
 
     private static final double PITCH_MAX = 48;
-    private static final double PITCH_MIN = 24;
+    private static final double PITCH_MIN = Detail.NAMED.pitchMin();
     private static final double OFFSET_AIR = 4;
 
     /// The height of a row without its cells.
@@ -66,9 +68,8 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
         long last = 0;
         long most = FEW_RECORDS;
         for (PartitionView partition : content.partitions()) {
-            long end = end(partition);
-            last = Math.max(last, end);
-            long reach = DeletedRecords.reach(partition, content.nowMs());
+            last = Math.max(last, LogScroll.end(partition));
+            long reach = Truncation.reach(partition, content.nowMs());
             most = Math.max(most, reach - first(partition, RECORDS));
         }
         double height = Math.floor(geometry.pitch() - around(content));
@@ -113,13 +114,7 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
 
     /// The first offset to show. Deleted records keep their place as long as there is room.
     static long first(PartitionView partition, int cells) {
-        return end(partition) <= cells
-                ? 0
-                : partition.logs().stream().mapToLong(ReplicaView::logStartOffset).min().orElse(0);
-    }
-
-    static long end(PartitionView partition) {
-        return partition.logs().stream().mapToLong(ReplicaView::logEndOffset).max().orElse(0);
+        return LogScroll.end(partition) <= cells ? 0 : LogScroll.start(partition);
     }
 
     double cellWidth() {

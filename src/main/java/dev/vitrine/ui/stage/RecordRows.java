@@ -6,12 +6,13 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.stage.LogStripDrawing.ReplicaRole;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
@@ -25,23 +26,17 @@ final class RecordRows {
     private final DrawingBuilder drawing;
     private final StageContent content;
     private final RecordMeasures measures;
-    private final RecordCells cells;
+    private final StageLogs logs;
     private final ReadLines readLines;
     private final ReaderMarks marks;
 
-    RecordRows(
-            DrawingBuilder drawing,
-            Palette palette,
-            StageContent content,
-            StageGeometry geometry,
-            RecordContents contents,
-            RecordHighlight wanted) {
-        this.drawing = drawing;
-        this.content = content;
+    RecordRows(StageLogs logs, StageGeometry geometry) {
+        this.drawing = logs.drawing();
+        this.content = logs.content();
         this.measures = RecordMeasures.of(drawing::width, content, geometry);
-        this.cells = new RecordCells(drawing, palette, content, contents, wanted);
-        this.readLines = new ReadLines(drawing, content, contents);
-        this.marks = new ReaderMarks(drawing, content, contents);
+        this.logs = logs;
+        this.readLines = new ReadLines(drawing, content, logs.contents());
+        this.marks = new ReaderMarks(drawing, content, logs.contents());
     }
 
     /// The middle of the cells, from the top of the row.
@@ -76,17 +71,16 @@ final class RecordRows {
         if (log == null) {
             return new Box(x, box.y(), measures.cellWidth(), box.height());
         }
-        RecordLane lane =
-                RecordLane.of(
-                        node, partition, log, role, box, measures, content.nowMs(), on, signs);
-        cells.draw(lane);
-        if (lane.leads()) {
+        StageLogs.Room room = new StageLogs.Room(box, measures.pitch(), measures.cells(), on);
+        LogDrawing drawn = logs.draw(node, partition, log, room, signs);
+        if (partition.leader() == node.id()) {
             List<Reader> readers = marks.of(partition.id());
-            readLines.draw(lane, readers);
-            marks.draw(lane, readers);
+            readLines.draw(drawn, readers);
+            marks.draw(log, drawn.track(), readers);
         }
-        long last = Math.clamp(log.logEndOffset() - 1, lane.first(), lane.to() - 1);
-        double right = lane.cell(last).right();
+        OffsetWindow window = drawn.track().window();
+        long last = Math.clamp(log.logEndOffset() - 1, window.from(), window.to() - 1);
+        double right = drawn.track().cell(last).right();
         return new Box(x, box.y(), right - x, box.height());
     }
 

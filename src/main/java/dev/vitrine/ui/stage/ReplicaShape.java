@@ -4,7 +4,8 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.stage.LogStripDrawing.ReplicaRole;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
@@ -29,7 +30,7 @@ record ReplicaShape(String id, Box box, Shape.Look look, Tint tint, Tint on, Str
             Ink hue,
             Tint on) {
         String id = elementId(node, partition);
-        ReplicaRole role = StageContent.role(node, partition);
+        ReplicaRole role = ReplicaRole.of(node, partition);
         if (role == ReplicaRole.GONE) {
             Tint tint = Tint.mix(Ink.DEAD_TEXT, DEAD_SHARE, on);
             return new ReplicaShape(id, box, Shape.Look.LOST, tint, on, Signs.OFFLINE);

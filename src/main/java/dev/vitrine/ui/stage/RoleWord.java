@@ -13,7 +13,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.stage.LogStripDrawing.ReplicaRole;
+import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -22,7 +22,7 @@ record RoleWord(Term term, String text, Ink ink, Tint fill, Tint edge, Shape.Das
     private static final double HEIGHT = 17;
 
     static RoleWord of(StageContent content, NodeView node, PartitionView partition, Tint on) {
-        ReplicaRole role = StageContent.role(node, partition);
+        ReplicaRole role = ReplicaRole.of(node, partition);
         // A node that is down keeps its role until the controller elects another leader.
         Term term = partition.leader() == node.id() ? Term.LEADER : Term.FOLLOWER;
         String word = term == Term.LEADER ? english("leader") : english("follower");

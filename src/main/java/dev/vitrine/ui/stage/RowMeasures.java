@@ -8,6 +8,8 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.OffsetWindow;
 
 /// The measures of a row on a broker's card, the same on all of them.
 ///
@@ -34,6 +36,9 @@ record RowMeasures(
     private static final double LABEL_WIDTH_MIN = 54;
     private static final long NUMBER_ROOM = 10_000;
     private static final long NUMBER_ROOM_TIGHT = 1_000;
+
+    /// The number of offsets that a bar covers.
+    static final int BAR_RECORDS = 60;
 
     static RowMeasures of(TextMeasure measure, StageContent content, StageGeometry geometry) {
         boolean roomy = geometry.pitch() >= ROOMY_PITCH;
@@ -100,12 +105,14 @@ record RowMeasures(
         return Math.max(cellPitch, cardWidth - laneX - numberWidth - padding - NUMBER_GAP);
     }
 
+    /// How many squares a row has.
     int cells(double cardWidth) {
-        return (int)
-                Math.max(
-                        1,
-                        Math.floor(
-                                (laneWidth(cardWidth) - LogStripDrawing.WATERMARK_AIR)
-                                        / cellPitch));
+        return (int) Math.max(1, (laneWidth(cardWidth) - OffsetWindow.AIR) / cellPitch);
+    }
+
+    /// The room that each offset has on a bar. A long bar stays a bar.
+    double barPitch(double cardWidth) {
+        double pitch = (laneWidth(cardWidth) - OffsetWindow.AIR) / BAR_RECORDS;
+        return Math.min(pitch, Detail.SQUARE.pitchMin() - 1);
     }
 }

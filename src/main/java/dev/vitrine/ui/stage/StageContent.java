@@ -9,7 +9,6 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-import dev.vitrine.ui.stage.LogStripDrawing.ReplicaRole;
 import dev.vitrine.ui.stage.RecordFlow.Way;
 
 import java.util.ArrayList;
@@ -222,15 +221,5 @@ final class StageContent {
                         isUp(each.leader())
                                 && each.replicas().contains(node)
                                 && !each.isr().contains(node));
-    }
-
-    static ReplicaRole role(NodeView node, PartitionView partition) {
-        if (!node.isUp()) {
-            return ReplicaRole.GONE;
-        }
-        if (partition.leader() == node.id()) {
-            return ReplicaRole.LEADER;
-        }
-        return partition.isr().contains(node.id()) ? ReplicaRole.IN_SYNC : ReplicaRole.OUT_OF_SYNC;
     }
 }

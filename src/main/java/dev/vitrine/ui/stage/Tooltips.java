@@ -13,9 +13,10 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.model.LagText;
 import dev.vitrine.ui.model.NodeStateText;
-import dev.vitrine.ui.stage.LogStripDrawing.ReplicaRole;
 
 import java.util.List;
 import java.util.Map;

@@ -8,15 +8,15 @@
 ///    and `GlyphCardLayout` place the brokers' cards
 /// 3. `StageDrawing`: the layers of a drawing, from the wires up to the rings of a lesson
 /// 4. `BrokerCards`: a broker's card, with `CardHeader`, `NodeBadges` and `OverflowLine`
-/// 5. `CardRows`: a card's rows, with `RowMeasures`, `RoleChip`, and the log as cells
-///    (`LogStripDrawing`, `LogStripWindow`) or as a bar (`LogBarDrawing`); `RecordRows` draws wide
-///    cells with the records' keys (`RecordCells`, `RecordLane`) and their readers (`ReadLines`,
-///    `ReaderMarks`), with what [RecordContents] knows
+/// 5. `CardRows`: a card's rows, with `RowMeasures` and `RoleChip`; `RecordRows`: rows with named
+///    cells, with `RecordMeasures` and their readers (`ReadLines`, `ReaderMarks`). In both,
+///    `StageLogs` places the log (`LogScroll`, `StageLogElements`), and the package `ui.log` draws
+///    it with what [RecordContents] knows
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
 /// 7. `ClientCards`, `GroupCards`, `MemberCard`: the columns at the sides, with `StaleBadge`
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`
-/// 9. `Signs`, `Legend`, `Tooltips`: what everything means, in words
+/// 9. `Legend`, `Tooltips`: what everything means, in words
 /// 10. `Highlight`, `Rings`, `Dimming`: what the user selected, and what a lesson points at;
 ///     `Pulsing`, `TurnButtons`: what the student is to do
 /// 11. `DrawingKey`, `ReplicaShape`, `ZoomTransition`: reuse of drawings, and animated zoom

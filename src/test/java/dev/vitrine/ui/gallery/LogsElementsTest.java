@@ -162,7 +162,7 @@ class LogsElementsTest {
     @Test
     void downBrokersLogIsAsItWasAndSaysThatItWasNotRead() {
         Drawing drawing = draw("nobody-leads");
-        assertThat(element(drawing, "log-2").state()).isEqualTo("DOWN");
+        assertThat(element(drawing, "log-2").state()).isEqualTo("GONE");
         assertThat(element(drawing, "cell-2-29").tip()).contains("before the broker went down");
         assertThat(texts(drawing, "remark-"))
                 .containsExactly("No leader: no replica that can lead is running.");

@@ -246,10 +246,10 @@ class SignElementsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1, FOLLOWER, broker 1 P",
+        "1, IN_SYNC, broker 1 P",
         "2, LEADER, broker 2 L",
         "3, OUT_OF_SYNC, broker 3",
-        "4, DOWN, broker 4"
+        "4, GONE, broker 4"
     })
     void logsElementSaysWhatItsSignSays(int node, String state, String text) {
         DrawnElement element = element(microscope(eachInItsPart(), -1), "log-" + node);
@@ -273,7 +273,7 @@ class SignElementsTest {
         script.emit(new Event.LogTruncated(1, cutMs, "orders", 0, 10, 15));
         Drawing cut = microscope(script, -1);
         assertThat(element(cut, "ghost-1-" + cutMs + "-13").state()).isEqualTo("LOST");
-        assertThat(element(cut, "ghost-1-" + cutMs + "-14").state()).isEqualTo("GHOST");
+        assertThat(element(cut, "ghost-1-" + cutMs + "-14").state()).isEqualTo("TRUNCATED");
     }
 
     /// It is crossed, and has no room for ×2.

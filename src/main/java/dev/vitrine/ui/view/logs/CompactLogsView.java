@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -99,7 +100,7 @@ public final class CompactLogsView implements DrawingSource {
                                 GROUND)
                         .draw(0);
         y =
-                new LogLegend(drawing, comparison, window, GROUND)
+                new LogLegend(drawing, input.palette(), comparison, cache, window, GROUND)
                         .wrap(0, input.width(), y + 4, LEGEND);
         return drawing.drawing(input.width(), Math.ceil(y));
     }

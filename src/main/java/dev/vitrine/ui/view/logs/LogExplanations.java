@@ -113,12 +113,12 @@ final class LogExplanations {
                 continue;
             }
             for (Ghost ghost : log.ghosts()) {
-                if (ReplicaComparison.contains(ghost.lost(), lost.from())
+                if (Range.contains(ghost.lost(), lost.from())
                         && ghost.epochAt(lost.from()) == ghost.epochAt(lost.to() - 1)) {
                     return ghost.epochAt(lost.from());
                 }
             }
-            if (ReplicaComparison.contains(log.lost(), lost.from())
+            if (Range.contains(log.lost(), lost.from())
                     && log.epochAt(lost.from()) == log.epochAt(lost.to() - 1)) {
                 return log.epochAt(lost.from());
             }

@@ -2,31 +2,43 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.Event.LogTransaction;
-import dev.vitrine.projection.snapshot.Snapshot.Ghost;
-import dev.vitrine.projection.snapshot.Snapshot.Range;
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.Shape.Look;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogRecords;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.RecordState;
+import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Explains the visible cells: leader epochs, newest first, then other looks. Entries that do not
 /// fit are left out from the end.
 record LogLegend(
-        DrawingBuilder drawing, ReplicaComparison comparison, OffsetWindow window, Tint ground) {
+        DrawingBuilder drawing,
+        Palette palette,
+        ReplicaComparison comparison,
+        LogRecords records,
+        OffsetWindow window,
+        Tint ground) {
     private static final double CELL = 11;
     private static final double GAP = 16;
     private static final double TEXT_GAP = 5;
 
-    private record Entry(Look look, Ink ink, String text) {}
+    private record Entry(Cell sample, String text) {}
 
     /// One line, aligned to the right.
     void draw(double left, double right, double y) {
@@ -66,7 +78,8 @@ record LogLegend(
 
     private double draw(Entry entry, double x, double y) {
         Box cell = new Box(Math.round(x), Math.round(y - CELL / 2), CELL, CELL);
-        drawing.add(new Shape.Cells(cell, CELL, 1, entry.look, Tint.of(entry.ink), ground));
+        LogTrack track = new LogTrack(drawing, palette, cell, window, ground, new Signs());
+        LogDrawing.sample(track, entry.sample);
         return drawing.label(
                 cell.right() + TEXT_GAP, y, entry.text, TextStyle.SMALL, Ink.MUTED, ground);
     }
@@ -76,57 +89,47 @@ record LogLegend(
     }
 
     private List<Entry> entries() {
-        List<Entry> entries = new ArrayList<>();
-        for (int epoch : comparison.epochs(window.from(), window.to()).reversed()) {
-            entries.add(
-                    new Entry(Look.SOLID, Ink.hue(Ink.hueOfEpoch(epoch)), say("epoch %s", epoch)));
-        }
-        boolean open = false;
-        boolean diverged = false;
-        boolean lost = false;
-        boolean ghosts = false;
-        boolean inTransaction = false;
-        boolean aborted = false;
+        TreeSet<Integer> epochs = new TreeSet<>();
+        Set<RecordState> states = EnumSet.noneOf(RecordState.class);
+        Set<TransactionPart> parts = EnumSet.noneOf(TransactionPart.class);
         for (Row row : comparison.rows()) {
-            ReplicaView log = row.log();
-            if (log == null) {
-                continue;
-            }
-            open |= row.divergesFrom() > Math.max(window.from(), comparison.highWatermark());
-            diverged |= row.divergesFrom() < row.end();
-            lost |= !log.lost().isEmpty();
-            for (LogTransaction each : log.transactions()) {
-                boolean inView =
-                        each.firstOffset() < window.to()
-                                && (each.isOpen() || each.markerOffset() >= window.from());
-                inTransaction |= inView && each.isOpen();
-                aborted |= inView && each.isAborted();
-            }
-            for (Ghost ghost : log.ghosts()) {
-                Range range = ghost.range();
-                boolean inView = range.from() < window.to() && range.to() > window.from();
-                lost |= inView && !ghost.lost().isEmpty();
-                ghosts |= inView && ghost.lost().isEmpty();
+            LogRow cells = comparison.logRow(row, records);
+            for (Cell cell : cells == null ? List.<Cell>of() : cells.cells(window)) {
+                if (cell.ghost() == null && cell.state() != RecordState.DELETED) {
+                    epochs.add(cells.log().epochAt(cell.offset()));
+                }
+                states.add(cell.state());
+                parts.add(cell.part());
             }
         }
-        if (lost) {
-            entries.add(new Entry(Look.LOST, Ink.DANGER, say("acknowledged, then lost")));
+        List<Entry> entries = new ArrayList<>();
+        for (int epoch : epochs.reversed()) {
+            Cell sample =
+                    Cell.sample(RecordState.COMMITTED, Ink.hueOfEpoch(epoch), TransactionPart.NONE);
+            entries.add(new Entry(sample, say("epoch %s", epoch)));
         }
-        if (ghosts) {
-            entries.add(new Entry(Look.GHOST, Ink.DANGER, say("cut off")));
-        }
-        if (diverged) {
-            entries.add(new Entry(Look.OPEN, Ink.DANGER, say("will be cut off")));
-        }
-        if (open) {
-            entries.add(new Entry(Look.OPEN, Ink.MUTED, say("not committed")));
-        }
-        if (inTransaction) {
-            entries.add(new Entry(Look.BARRED, Ink.MUTED, say("open transaction")));
-        }
-        if (aborted) {
-            entries.add(new Entry(Look.HATCHED, Ink.DANGER, say("aborted transaction")));
+        for (Entry entry : looks()) {
+            Cell sample = entry.sample;
+            if (states.contains(sample.state())
+                    && (sample.part() == TransactionPart.NONE || parts.contains(sample.part()))) {
+                entries.add(entry);
+            }
         }
         return entries;
+    }
+
+    private List<Entry> looks() {
+        return List.of(
+                look(RecordState.LOST, TransactionPart.NONE, say("acknowledged, then lost")),
+                look(RecordState.TRUNCATED, TransactionPart.NONE, say("cut off")),
+                look(RecordState.DIVERGED, TransactionPart.NONE, say("will be cut off")),
+                look(RecordState.UNCOMMITTED, TransactionPart.NONE, say("not committed")),
+                look(RecordState.COMMITTED, TransactionPart.OPEN, say("open transaction")),
+                look(RecordState.COMMITTED, TransactionPart.ABORTED, say("aborted transaction")));
+    }
+
+    private Entry look(RecordState state, TransactionPart part, String text) {
+        int hue = Ink.hueOfEpoch(comparison.partition().leaderEpoch());
+        return new Entry(Cell.sample(state, hue, part), text);
     }
 }

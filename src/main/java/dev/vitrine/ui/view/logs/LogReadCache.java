@@ -1,10 +1,13 @@
 package dev.vitrine.ui.view.logs;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.log.LogRecords;
 import dev.vitrine.ui.model.Futures;
+import dev.vitrine.workload.RecordFate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +22,7 @@ import java.util.function.LongSupplier;
 /// A node is asked only for visible records, only if they are unknown or the log changed, with one
 /// read at a time and at most four per second. A node that is down is not asked; what was read
 /// before stays. For the past the recording is asked, without these limits.
-final class LogReadCache {
+final class LogReadCache implements LogRecords {
     /// Records per read: enough for the widest view with the smallest cells.
     static final int RECORDS_MAX = 600;
 
@@ -71,6 +74,27 @@ final class LogReadCache {
 
     Reading of(int node) {
         return byNode.computeIfAbsent(node, _ -> new Reading());
+    }
+
+    @Override
+    public @Nullable RecordRow row(ReplicaView log, long offset) {
+        return of(log.node()).row(offset);
+    }
+
+    @Override
+    public @Nullable RecordRow truncatedRow(ReplicaView log, Ghost ghost, long offset) {
+        return row(offset, ghost.epochAt(offset));
+    }
+
+    @Override
+    public boolean isGap(ReplicaView log, long offset) {
+        return of(log.node()).isGap(offset);
+    }
+
+    @Override
+    public boolean isDuplicate(RecordRow record) {
+        RecordFate fate = record.id() == null ? null : port.fate(record.id());
+        return fate != null && fate.copies() > 1;
     }
 
     /// The record with this offset and leader epoch, from whichever log it was read; null if it was

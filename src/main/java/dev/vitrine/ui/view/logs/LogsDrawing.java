@@ -2,8 +2,8 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -13,9 +13,15 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogLabels;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
-import dev.vitrine.ui.view.logs.ReplicaComparison.Part;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 
 import org.jspecify.annotations.Nullable;
@@ -67,7 +73,10 @@ record LogsDrawing(
     private static final double ROW_GAP = 8;
     private static final double LOW_ROW_GAP = 5;
     private static final double BRIEF_ROW_GAP = 11;
-    private static final double WORD_WIDTH = 60;
+
+    /// From this pitch on each cell has its own element.
+    private static final double ELEMENT_PITCH = 10;
+
     private static final double SIGN = 15;
     private static final int DIGITS_BRIEF = 3;
     private static final int THOUSAND = 1_000;
@@ -84,8 +93,16 @@ record LogsDrawing(
 
     private static double rowHeight(
             Row row, OffsetWindow window, double cellHeight, Density density) {
-        double ghosts = LogRowDrawing.hasCovered(row, window) ? LogRowDrawing.GHOST_ROOM : 0;
+        double ghosts = hasCovered(row, window) ? LogDrawing.ROOM_BELOW : 0;
         return density.above() + cellHeight + density.gap() + ghosts;
+    }
+
+    /// Whether a row has visible truncated records whose offsets are in use again.
+    private static boolean hasCovered(Row row, OffsetWindow window) {
+        Range inUse = new Range(window.from(), Math.min(window.to(), row.end()));
+        ReplicaView log = row.log();
+        return log != null
+                && log.ghosts().stream().anyMatch(ghost -> ghost.range().overlaps(inUse));
     }
 
     private boolean brief() {
@@ -100,27 +117,13 @@ record LogsDrawing(
         offsets(top);
         OffsetMarkers foot = new OffsetMarkers(drawing, comparison, window, ground, brief());
         foot.lines(y - 2, bottom);
-        LogRowDrawing cells =
-                new LogRowDrawing(
-                        drawing,
-                        input.palette(),
-                        comparison,
-                        window,
-                        cache,
-                        fates,
-                        input.highlight(),
-                        !brief(),
-                        ground);
         for (Row row : comparison.rows()) {
             double cellsY = y + density.above();
             name(row, y, cellsY);
-            if (density == Density.ROOMY) {
-                epochs(row, y + EPOCHS / 2);
+            LogRow cells = comparison.logRow(row, cache);
+            if (cells != null) {
+                log(cells, cellsY);
             }
-            if (!brief()) {
-                nextFetch(row, cellsY + cellHeight / 2);
-            }
-            cells.draw(row, cellsY, cellHeight);
             y += rowHeight(row, window, cellHeight, density);
         }
         return bottom + foot.names(bottom);
@@ -217,10 +220,10 @@ record LogsDrawing(
         String sign;
         if (brief()) {
             sign =
-                    switch (row.part()) {
+                    switch (row.role()) {
                         case LEADER -> "L";
-                        case FOLLOWER, OUT_OF_SYNC -> "F";
-                        case DOWN -> "–";
+                        case IN_SYNC, OUT_OF_SYNC -> "F";
+                        case GONE -> "–";
                     };
             drawing.label(
                     left,
@@ -237,7 +240,7 @@ record LogsDrawing(
                         "log-" + row.node(),
                         DrawnElement.Role.REPLICA,
                         say("broker %s %s", row.node(), sign).strip(),
-                        row.part().name(),
+                        row.role().name(),
                         tip(row),
                         box,
                         subject));
@@ -275,7 +278,7 @@ record LogsDrawing(
     ///
     /// @return the letter; empty for none
     private String sign(Row row, double x, double centreY) {
-        if (row.part() == Part.LEADER) {
+        if (row.role() == ReplicaRole.LEADER) {
             Tint accent = Tint.of(Ink.ACCENT);
             return sign("L", x, centreY, Ink.ON_ACCENT, accent, accent, Shape.Dash.SOLID);
         }
@@ -316,53 +319,29 @@ record LogsDrawing(
         return tip.toString();
     }
 
-    /// Writes the name of each epoch above its first record, or only its number.
-    private void epochs(Row row, double centreY) {
-        ReplicaView log = row.log();
-        if (log == null || window.pitch() < TextStyle.MONO.size()) {
-            return;
+    private void log(LogRow row, double top) {
+        Box box = new Box(window.x(), top, window.right() - window.x(), cellHeight);
+        LogTrack track = new LogTrack(drawing, input.palette(), box, window, ground, new Signs());
+        LogDrawing drawn = new LogDrawing(row, track);
+        drawn.draw(input.highlight());
+        if (!brief() && window.pitch() >= ELEMENT_PITCH) {
+            drawn.eachCell(new CellElements(drawing, row, fates)::add);
         }
-        long first = Math.max(window.from(), log.logStartOffset());
-        long end = Math.min(window.to(), log.logEndOffset());
-        for (int i = 0; i < log.epochs().size(); i++) {
-            EpochStart epoch = log.epochs().get(i);
-            long from = Math.max(first, epoch.startOffset());
-            long to =
-                    i + 1 < log.epochs().size()
-                            ? Math.min(end, log.epochs().get(i + 1).startOffset())
-                            : end;
-            if (from >= to) {
-                continue;
-            }
-            String name = say("epoch %s", epoch.leaderEpoch());
-            double room = (to - from) * window.pitch() - 4;
-            String text =
-                    drawing.width(name, TextStyle.SMALL) <= room
-                            ? name
-                            : Integer.toString(epoch.leaderEpoch());
-            if (drawing.width(text, TextStyle.SMALL) <= room) {
-                Ink ink =
-                        row.up() ? Ink.hueText(Ink.hueOfEpoch(epoch.leaderEpoch())) : Ink.DEAD_TEXT;
-                drawing.label(window.x(from), centreY, text, TextStyle.SMALL, ink, ground);
-            }
+        LogLabels labels = new LogLabels(row, track);
+        if (density == Density.ROOMY) {
+            labels.epochNames(top - EPOCHS / 2);
+        } else {
+            labels.epochStarts();
         }
-    }
-
-    /// Writes the offset that a follower fetches next: its log end offset.
-    private void nextFetch(Row row, double centreY) {
-        ReplicaView log = row.log();
-        if (log == null || !row.up() || row.leads() || comparison.partition().isOffline()) {
-            return;
-        }
-        String words = say("next fetch %s", NumberFormats.grouped(log.logEndOffset()));
-        double x = window.x(row.shownEnd()) + 6;
-        double width = drawing.width(words, TextStyle.SMALL);
-        boolean lostWord = row.shownEnd() > row.end() || row.divergesFrom() < row.end();
-        x += lostWord ? WORD_WIDTH : 0;
-        boolean room = window.showsEdge(row.shownEnd()) && x + width <= window.right();
-        if (room) {
-            LogRowDrawing.halo(drawing, x, centreY, width, ground);
-            drawing.label(x, centreY, words, TextStyle.SMALL, Ink.MUTED, ground);
+        labels.dropped();
+        long end = row.log().logEndOffset();
+        String offset = NumberFormats.grouped(end);
+        boolean fetches =
+                row.role() == ReplicaRole.IN_SYNC || row.role() == ReplicaRole.OUT_OF_SYNC;
+        if (end <= window.from() && end > row.log().logStartOffset()) {
+            labels.note(say("← ends at %s", offset), TextStyle.SMALL, Ink.MUTED);
+        } else if (fetches && !brief() && !comparison.partition().isOffline()) {
+            labels.note(say("next fetch %s", offset), TextStyle.SMALL, Ink.MUTED);
         }
     }
 }

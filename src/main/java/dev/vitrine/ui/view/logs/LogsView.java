@@ -21,6 +21,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
@@ -393,7 +394,7 @@ public final class LogsView implements View {
             DrawingInput input, TextMeasure measure, ReplicaComparison comparison, Layout layout) {
         DrawingBuilder builder = new DrawingBuilder(measure);
         OffsetWindow window = layout.window;
-        title(builder, comparison, layout);
+        title(builder, input.palette(), comparison, layout);
         double y =
                 new LogsDrawing(
                                 builder,
@@ -485,7 +486,8 @@ public final class LogsView implements View {
                         new Box(MARGIN, y, end - MARGIN, SENTENCE)));
     }
 
-    private void title(DrawingBuilder builder, ReplicaComparison comparison, Layout layout) {
+    private void title(
+            DrawingBuilder builder, Palette palette, ReplicaComparison comparison, Layout layout) {
         double y = MARGIN / 2 + TITLE / 2 - 2;
         PartitionView partition = comparison.partition();
         double x =
@@ -510,6 +512,7 @@ public final class LogsView implements View {
                                 : say(" · highlighted: %s", highlight.what()));
         String fitting = builder.fit(state, layout.right - x - 14, TextStyle.BODY);
         x = builder.label(x + 14, y, fitting, TextStyle.BODY, Ink.MUTED, GROUND);
-        new LogLegend(builder, comparison, layout.window, GROUND).draw(x + 20, layout.right, y);
+        new LogLegend(builder, palette, comparison, cache, layout.window, GROUND)
+                .draw(x + 20, layout.right, y);
     }
 }

@@ -9,6 +9,8 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.LogMark;
+import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Flag;
@@ -19,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /// Draws lines for special offsets and flags for committed offsets, with names below the logs.
@@ -34,6 +35,12 @@ final class OffsetMarkers {
     private static final int LINES_MAX = 4;
     private static final TextStyle LETTERING = TextStyle.MONO;
     private static final String UP = "▲";
+
+    /// The marks of the leader's log beside the high watermark.
+    private static final List<LogMark> MARKS =
+            List.of(LogMark.LAST_STABLE_OFFSET, LogMark.LOG_END, LogMark.LOG_START);
+
+    private static final List<LogMark> BRIEF_MARKS = List.of(LogMark.LAST_STABLE_OFFSET);
 
     private final DrawingBuilder drawing;
     private final ReplicaComparison comparison;
@@ -55,21 +62,28 @@ final class OffsetMarkers {
         this.brief = brief;
     }
 
-    /// @param line the width of a line across the logs; 0 for none
-    private record Item(String id, long offset, String text, Ink ink, double line, Ink lineInk) {
+    /// @param line the mark whose line crosses the logs; null for the flag of a group
+    private record Item(String id, long offset, String text, Ink ink, @Nullable LogMark line) {
         Item withText(String other) {
-            return new Item(id, offset, other, ink, line, lineInk);
+            return new Item(id, offset, other, ink, line);
         }
     }
 
     /// Draws the lines across the logs, before the cells.
     void lines(double top, double bottom) {
         for (Item item : items()) {
-            if (item.line > 0 && window.showsEdge(item.offset)) {
-                double x = window.edge(item.offset) - Math.floor(item.line / 2);
-                drawing.add(new Shape.Line(x, top, x, bottom, item.line, Tint.of(item.lineInk)));
+            if (window.showsEdge(item.offset)) {
+                line(item, top, bottom);
             }
         }
+    }
+
+    private void line(Item item, double top, double bottom) {
+        double x = window.edge(item.offset);
+        drawing.add(
+                item.line == null
+                        ? new Shape.Line(x, top, x, bottom, 1, Tint.of(item.ink))
+                        : item.line.line(x, top, bottom));
     }
 
     /// Writes the names.
@@ -110,10 +124,7 @@ final class OffsetMarkers {
         boolean here = window.showsEdge(item.offset);
         double x = window.edge(item.offset);
         if (here && box.y() > top && isClear(x, box, all)) {
-            double width = Math.max(1, item.line);
-            double at = x - Math.floor(width / 2);
-            Tint tint = Tint.of(item.line > 0 ? item.lineInk : item.ink);
-            drawing.add(new Shape.Line(at, top, at, box.y(), width, tint));
+            line(item, top, box.y());
         }
         drawing.label(box.x(), box.centreY(), item.text, LETTERING, item.ink, ground);
         drawing.add(
@@ -126,46 +137,39 @@ final class OffsetMarkers {
                         box));
     }
 
-    /// Markers at the same offset share a line and a name.
+    /// Marks at the same offset share a name, and the line of the first.
     private List<Item> items() {
-        TreeMap<Long, List<String>> names = new TreeMap<>();
+        TreeMap<Long, List<LogMark>> marks = new TreeMap<>();
+        long high = comparison.highWatermark();
+        marks.put(high, new ArrayList<>(List.of(LogMark.HIGH_WATERMARK)));
         Row row = comparison.leader();
         ReplicaView leader = row == null ? null : row.log();
-        long high = comparison.highWatermark();
-        put(names, high, brief ? "HW" : say("high watermark"));
         if (leader != null) {
-            long stable = leader.lastStableOffset();
-            if (stable == high) {
-                put(names, high, "LSO");
-            } else {
-                put(names, stable, brief ? "LSO" : say("last stable offset (LSO)"));
-            }
-            if (!brief) {
-                put(names, leader.logEndOffset(), say("log end"));
-                put(names, leader.logStartOffset(), say("log start"));
+            for (LogMark mark : brief ? BRIEF_MARKS : MARKS) {
+                marks.computeIfAbsent(mark.offsetIn(leader), _ -> new ArrayList<>()).add(mark);
             }
         }
         List<Item> items = new ArrayList<>();
-        for (Map.Entry<Long, List<String>> at : names.entrySet()) {
-            long offset = at.getKey();
+        marks.forEach((offset, here) -> {
             boolean isHigh = offset == high;
-            if (!isHigh && !window.showsEdge(offset)) {
-                continue;
+            if (isHigh || window.showsEdge(offset)) {
+                List<String> names = here.stream().map(mark -> name(mark, isHigh)).toList();
+                String text = String.join(" = ", names) + " " + NumberFormats.grouped(offset);
+                String id = isHigh ? "high-watermark" : "line-" + offset;
+                items.add(new Item(id, offset, text, Ink.TEXT, here.getFirst()));
             }
-            items.add(
-                    new Item(
-                            isHigh ? "high-watermark" : "line-" + offset,
-                            offset,
-                            String.join(" = ", at.getValue()) + " " + NumberFormats.grouped(offset),
-                            Ink.TEXT,
-                            isHigh ? 2 : 1,
-                            isHigh ? Ink.WATERMARK : Ink.FAINT));
-        }
+        });
         return items;
     }
 
-    private static void put(Map<Long, List<String>> names, long offset, String name) {
-        names.computeIfAbsent(offset, _ -> new ArrayList<>()).add(name);
+    private String name(LogMark mark, boolean isAtHighWatermark) {
+        return switch (mark) {
+            case HIGH_WATERMARK -> brief ? "HW" : say("high watermark");
+            case LAST_STABLE_OFFSET ->
+                    brief || isAtHighWatermark ? "LSO" : say("last stable offset (LSO)");
+            case LOG_END -> say("log end");
+            case LOG_START -> say("log start");
+        };
     }
 
     private void flags(List<Item> items) {
@@ -178,8 +182,7 @@ final class OffsetMarkers {
                                     "%s committed %s",
                                     flag.group(), NumberFormats.grouped(flag.committed())),
                             Ink.HUE_2_TEXT,
-                            0,
-                            Ink.HUE_2_TEXT));
+                            null));
         }
     }
 
@@ -187,7 +190,7 @@ final class OffsetMarkers {
     /// of a flag is always at the offset; a name that has room on neither side has no arrow.
     private @Nullable Placed place(Item item, double top, List<Placed> placed) {
         double edge = window.edge(Math.clamp(item.offset, window.from(), window.to()));
-        if (item.line > 0) {
+        if (item.line != null) {
             double x = Math.min(edge, window.right() - width(item));
             return place(item, Math.max(window.x(), x), top, placed);
         }

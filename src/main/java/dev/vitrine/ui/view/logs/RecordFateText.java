@@ -23,12 +23,6 @@ public final class RecordFateText {
         this.time = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(zone);
     }
 
-    /// Whether the leader's log holds it more than once.
-    boolean isTwice(RecordRow row) {
-        RecordFate fate = fate(row);
-        return fate != null && fate.copies() > 1;
-    }
-
     private @Nullable RecordFate fate(RecordRow row) {
         return row.id() == null ? null : port.fate(row.id());
     }

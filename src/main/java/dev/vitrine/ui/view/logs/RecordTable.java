@@ -10,12 +10,14 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.LogReadCache.Reading;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
-import dev.vitrine.ui.view.logs.ReplicaComparison.State;
 
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +155,8 @@ record RecordTable(
         if (isChosen) {
             drawing.add(new Shape.Plate(place, 4, on, Tint.of(Ink.ACCENT), 1, Shape.Dash.SOLID));
         }
-        State state = comparison.state(row, record.offset());
+        LogRow cells = comparison.logRow(row, null);
+        RecordState state = cells == null ? RecordState.DELETED : cells.state(record.offset());
         cell(columns.x + 3, centre, OFFSET, NumberFormats.grouped(record.offset()), Ink.TEXT, on);
         cell(
                 columns.epochX(),
@@ -188,17 +191,17 @@ record RecordTable(
         drawing.label(x, y, fitting, TextStyle.MONO, ink, on);
     }
 
-    private static Ink ink(State state) {
+    private static Ink ink(RecordState state) {
         return switch (state) {
-            case COMMITTED -> Ink.MUTED;
+            case COMMITTED, TRUNCATED, DELETED -> Ink.MUTED;
             case UNCOMMITTED -> Ink.TEXT;
             case DIVERGED, LOST -> Ink.DANGER_TEXT;
         };
     }
 
-    private String fate(@Nullable ReplicaView log, State state, RecordRow record) {
+    private String fate(@Nullable ReplicaView log, RecordState state, RecordRow record) {
         String known = fates.inBrief(record);
-        if (log != null && state == State.COMMITTED) {
+        if (log != null && state == RecordState.COMMITTED) {
             TransactionPart part = TransactionPart.of(log, record);
             if (part.isWithheld() || part.isMarker()) {
                 return part.word();
@@ -213,6 +216,7 @@ record RecordTable(
                     known.isEmpty() ? say("not committed") : say("not committed, %s", known);
             case DIVERGED -> say("will be cut off");
             case LOST -> say("acknowledged, LOST");
+            case TRUNCATED, DELETED -> say("stored, then deleted");
         };
     }
 }

@@ -2,22 +2,23 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.ui.log.LogRecords;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Truncation;
 import dev.vitrine.ui.model.Divergence;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 
 /// Compares the logs of a partition's replicas with the leader's log.
 ///
@@ -53,43 +54,21 @@ record ReplicaComparison(
             return end;
         }
 
-        Part part() {
-            if (!up) {
-                return Part.DOWN;
-            }
-            return leads ? Part.LEADER : inSync ? Part.FOLLOWER : Part.OUT_OF_SYNC;
+        ReplicaRole role() {
+            return ReplicaRole.of(up, leads, inSync);
         }
 
         String standing(int epoch) {
-            return switch (part()) {
-                case DOWN -> leads ? say("down, led epoch %s", epoch) : say("down");
+            return switch (role()) {
+                case GONE -> leads ? say("down, led epoch %s", epoch) : say("down");
                 case LEADER -> say("leader, epoch %s", epoch);
-                case FOLLOWER -> say("follower");
+                case IN_SYNC -> say("follower");
                 case OUT_OF_SYNC -> say("follower, out of sync");
             };
         }
     }
 
-    /// The role of a replica.
-    enum Part {
-        LEADER,
-        /// In sync.
-        FOLLOWER,
-        OUT_OF_SYNC,
-        DOWN
-    }
-
     record Flag(String group, long committed) {}
-
-    /// The state of a record in a log.
-    enum State {
-        COMMITTED,
-        UNCOMMITTED,
-        /// The leader does not have it; it will be cut off.
-        DIVERGED,
-        /// Like `DIVERGED`, but it was acknowledged to its producer.
-        LOST
-    }
 
     @SuppressWarnings("ReferenceEquality") // The leader's log is one of the logs.
     static ReplicaComparison of(Snapshot snapshot, PartitionView partition) {
@@ -125,25 +104,23 @@ record ReplicaComparison(
         return new ReplicaComparison(partition, rows, partition.highWatermark(), flags);
     }
 
-    /// The state of the record at an offset of a row.
-    State state(Row row, long offset) {
-        if (row.log() != null && contains(row.log().lost(), offset)) {
-            return State.LOST;
-        }
-        if (offset >= row.divergesFrom()) {
-            return State.DIVERGED;
-        }
-        long high = row.up() || row.log() == null ? highWatermark : row.log().highWatermark();
-        return offset < high ? State.COMMITTED : State.UNCOMMITTED;
-    }
-
-    static boolean contains(List<Range> ranges, long offset) {
-        for (Range range : ranges) {
-            if (range.contains(offset)) {
-                return true;
-            }
-        }
-        return false;
+    /// What there is to draw of a row. Its records are committed up to the leader's high watermark,
+    /// which has one line across all rows.
+    ///
+    /// @return null while its log is unknown
+    @Nullable LogRow logRow(Row row, @Nullable LogRecords records) {
+        ReplicaView log = row.log();
+        return log == null
+                ? null
+                : new LogRow(
+                        log,
+                        row.role(),
+                        row.up() ? highWatermark : log.highWatermark(),
+                        row.divergesFrom(),
+                        LogRow.BY_EPOCH,
+                        log.ghosts().stream().map(Truncation::atItsOffsets).toList(),
+                        List.of(),
+                        records);
     }
 
     long start() {
@@ -171,31 +148,5 @@ record ReplicaComparison(
 
     @Nullable Row leader() {
         return row(partition.leader());
-    }
-
-    /// The leader epochs of the records between two offsets, ghosts included, oldest first.
-    List<Integer> epochs(long from, long to) {
-        TreeSet<Integer> found = new TreeSet<>();
-        for (Row row : rows) {
-            ReplicaView log = row.log();
-            if (log == null) {
-                continue;
-            }
-            add(found, log.epochs(), Math.max(from, log.logStartOffset()), Math.min(to, row.end()));
-            for (Ghost ghost : log.ghosts()) {
-                Range range = ghost.range();
-                add(found, ghost.epochs(), Math.max(from, range.from()), Math.min(to, range.to()));
-            }
-        }
-        return List.copyOf(found);
-    }
-
-    private static void add(TreeSet<Integer> found, List<EpochStart> epochs, long from, long to) {
-        for (int i = 0; i < epochs.size() && from < to; i++) {
-            long end = i + 1 < epochs.size() ? epochs.get(i + 1).startOffset() : Long.MAX_VALUE;
-            if (epochs.get(i).startOffset() < to && end > from) {
-                found.add(epochs.get(i).leaderEpoch());
-            }
-        }
     }
 }

@@ -139,12 +139,12 @@ public final class StageRecords implements RecordContents {
 
     @Override
     public @Nullable RecordRow truncatedRow(ReplicaView log, Ghost ghost, long offset) {
-        return cache(log.id()).row(offset, ghost.epochAt(offset));
+        return cache(log.id()).truncatedRow(log, ghost, offset);
     }
 
     @Override
     public boolean isGap(ReplicaView log, long offset) {
-        return cache(log.id()).of(log.node()).isGap(offset);
+        return cache(log.id()).isGap(log, offset);
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /// What a lesson's stage shows of the records, of their readers and of the brokers.
-class RecordCellsTest {
+class RecordRowsTest {
     private static final double BUTTON_MIN = 28;
 
     private static Drawing draw(String name) {

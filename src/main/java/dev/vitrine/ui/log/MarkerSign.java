@@ -1,5 +1,9 @@
-package dev.vitrine.ui.draw;
+package dev.vitrine.ui.log;
 
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -7,14 +11,15 @@ import java.util.List;
 
 /// Draws the marker of a transaction in a log: a check for a committed one, a cross for an aborted
 /// one.
-public final class MarkerSign {
+final class MarkerSign {
     private static final double RADIUS = 4;
     private static final double SIGN = 12;
 
     private MarkerSign() {}
 
     /// @param cell of the record
-    public static void draw(DrawingBuilder drawing, Box cell, boolean committed, Tint on) {
+    static void draw(DrawingBuilder drawing, Box cell, TransactionPart marker, Tint on) {
+        boolean committed = marker == TransactionPart.COMMIT_MARKER;
         Ink ink = committed ? Ink.GOOD : Ink.DANGER;
         Tint fill = Tint.mix(ink, 0.15, on);
         drawing.add(new Shape.Plate(cell, RADIUS, fill, Tint.of(ink), 1, Shape.Dash.SOLID));

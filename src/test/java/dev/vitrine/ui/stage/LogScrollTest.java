@@ -8,12 +8,13 @@ import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.ui.log.Truncation;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-class LogStripWindowTest {
+class LogScrollTest {
     private static final int CELLS = 15;
     private static final TopicPartition ID = new TopicPartition("orders", 0);
 
@@ -39,63 +40,72 @@ class LogStripWindowTest {
         return ReplicaViews.log(ID, node, start, end, List.of(), List.of(ghosts));
     }
 
+    private static long first(PartitionView partition, long nowMs) {
+        return new LogScroll(partition, CELLS).first(nowMs);
+    }
+
+    private static boolean showsTruncation(ReplicaView log, long nowMs) {
+        return Truncation.newest(partition(0, log), log, nowMs) != null;
+    }
+
     @Test
     void aShortLogIsShownWhole() {
-        LogStripWindow window = LogStripWindow.of(partition(0, log(1, 3, 18)), CELLS, 0);
-        assertThat(window.from()).isEqualTo(3);
+        assertThat(first(partition(0, log(1, 3, 18)), 0)).isEqualTo(3);
     }
 
     @Test
     void aRecordStaysAtItsPlaceWhileAPageFills() {
-        LogStripWindow first = LogStripWindow.of(partition(2, log(1, 0, 101)), CELLS, 0);
-        for (long end = 101; end <= first.to(); end++) {
-            assertThat(LogStripWindow.of(partition(2, log(1, 0, end)), CELLS, 0)).isEqualTo(first);
+        long first = first(partition(2, log(1, 0, 101)), 0);
+        for (long end = 101; end <= first + CELLS; end++) {
+            assertThat(first(partition(2, log(1, 0, end)), 0)).isEqualTo(first);
         }
-        LogStripWindow next = LogStripWindow.of(partition(2, log(1, 0, first.to() + 1)), CELLS, 0);
-        assertThat(next.from()).isGreaterThan(first.from());
-        assertThat(next.to()).isGreaterThan(first.to());
+        assertThat(first(partition(2, log(1, 0, first + CELLS + 1)), 0)).isGreaterThan(first);
     }
 
     @Test
     void aFastLogGlidesWithItsEndAtTheRight() {
-        LogStripWindow window = LogStripWindow.of(partition(100, log(1, 0, 777)), CELLS, 0);
-        assertThat(window.to()).isEqualTo(777);
+        assertThat(first(partition(100, log(1, 0, 777)), 0) + CELLS).isEqualTo(777);
     }
 
     @Test
     void aLogThatEndsBeforeTheWindowShowsItsOwnEnd() {
         ReplicaView old = log(1, 0, 50);
-        LogStripWindow window = LogStripWindow.of(partition(2, old, log(2, 0, 101)), CELLS, 0);
-        assertThat(window.from()).isGreaterThan(50);
-        assertThat(window.of(old).from()).isBetween(40L, 49L);
-        assertThat(window.of(old).to()).isGreaterThan(50);
-        assertThat(window.of(log(1, 0, 2)).from()).isZero();
+        LogScroll scroll = new LogScroll(partition(2, old, log(2, 0, 101)), CELLS);
+        assertThat(scroll.first(0)).isGreaterThan(50);
+        assertThat(scroll.lastPage(old)).isBetween(40L, 49L);
+        assertThat(scroll.lastPage(log(1, 0, 2))).isZero();
     }
 
     @Test
     void whatWasCutOffIsShownUntilItsLogHasGrownPastIt() {
         Ghost ghost = new Ghost(new Range(10, 15), 1_000, List.of(), List.of());
-        long later = 1_000 + LogStripWindow.GHOST_MS;
-        assertThat(LogStripWindow.isShown(ghost, log(1, 0, 15, ghost), later)).isTrue();
-        assertThat(LogStripWindow.isShown(ghost, log(1, 0, 16, ghost), later)).isFalse();
-        assertThat(LogStripWindow.isShown(ghost, log(1, 0, 16, ghost), later - 1)).isTrue();
+        long later = 1_000 + Truncation.FRESH_MS;
+        assertThat(showsTruncation(log(1, 0, 15, ghost), later)).isTrue();
+        assertThat(showsTruncation(log(1, 0, 16, ghost), later)).isFalse();
+        assertThat(showsTruncation(log(1, 0, 16, ghost), later - 1)).isTrue();
     }
 
     @Test
     void whatWasCutOffIsNotShownInALogThatBeganAnewOnAnEmptyDisk() {
         Ghost ghost = new Ghost(new Range(10, 15), 1_000, List.of(), List.of());
-        long later = 1_000 + LogStripWindow.GHOST_MS;
-        assertThat(LogStripWindow.isShown(ghost, log(1, 0, 10, ghost), later)).isTrue();
-        assertThat(LogStripWindow.isShown(ghost, log(1, 0, 0, ghost), later)).isFalse();
+        long later = 1_000 + Truncation.FRESH_MS;
+        assertThat(showsTruncation(log(1, 0, 10, ghost), later)).isTrue();
+        assertThat(showsTruncation(log(1, 0, 0, ghost), later)).isFalse();
     }
 
     @Test
-    void allReplicasShareTheWindowOfTheLongestLogAndItsFreshGhosts() {
+    void truncatedRecordsDoNotPushTheLogOutOfANarrowRow() {
+        Ghost ghost = new Ghost(new Range(2, 6), 1_000, List.of(), List.of());
+        PartitionView partition = partition(0, log(1, 0, 4), log(2, 0, 4, ghost));
+        assertThat(new LogScroll(partition, 6).first(2_000)).isZero();
+    }
+
+    @Test
+    void allReplicasKeepRoomForEightTruncatedRecordsAfterTheirLog() {
         Ghost ghost = new Ghost(new Range(20, 40), 1_000, List.of(), List.of());
         PartitionView partition = partition(100, log(1, 0, 20), log(2, 0, 30, ghost));
-        assertThat(LogStripWindow.of(partition, CELLS, 2_000).to()).isEqualTo(40);
+        assertThat(first(partition, 2_000) + CELLS).isEqualTo(38);
         PartitionView grown = partition(100, log(1, 0, 20), log(2, 0, 41, ghost));
-        assertThat(LogStripWindow.of(grown, CELLS, 1_000 + LogStripWindow.GHOST_MS).to())
-                .isEqualTo(41);
+        assertThat(first(grown, 1_000 + Truncation.FRESH_MS) + CELLS).isEqualTo(41);
     }
 }

@@ -1,11 +1,11 @@
-package dev.vitrine.ui.stage;
+package dev.vitrine.ui.log;
 
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.run.RecordRow;
 
 /// The short text of a record on its cell, and the long one in its tip.
-final class RecordText {
+public final class RecordText {
     private static final String NO_KEY = "–";
     private static final String TOMBSTONE = "(tombstone)";
 
@@ -61,7 +61,7 @@ final class RecordText {
     }
 
     /// `key Ann, "2 pizzas"`
-    static String inTip(RecordRow row) {
+    public static String inTip(RecordRow row) {
         if (row.control() != null) {
             return say("a control record, which consumers do not get");
         }

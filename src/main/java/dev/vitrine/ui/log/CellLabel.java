@@ -1,4 +1,4 @@
-package dev.vitrine.ui.stage;
+package dev.vitrine.ui.log;
 
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
@@ -6,7 +6,7 @@ import dev.vitrine.ui.draw.TextStyle;
 /// The text on the cell of a record: all of it, if need be in thinner letters, or else its
 /// beginning with an ellipsis. It never ends inside a number, because the rest would read as
 /// another number.
-record CellLabel(String text, TextStyle style) {
+public record CellLabel(String text, TextStyle style) {
     private static final String ELLIPSIS = "…";
 
     /// The width of a text includes this much free room before its first and after its last letter.
@@ -32,7 +32,7 @@ record CellLabel(String text, TextStyle style) {
     }
 
     /// The narrowest cell that shows all of a text.
-    static double widthMin(String text, TextMeasure measure) {
+    public static double widthMin(String text, TextMeasure measure) {
         return measure.width(text, TextStyle.SMALL) - BEARINGS;
     }
 

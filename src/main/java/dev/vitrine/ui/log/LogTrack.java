@@ -1,0 +1,29 @@
+package dev.vitrine.ui.log;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Tint;
+
+/// The place of one log in a drawing.
+///
+/// @param box of the cells and of the words before and after them
+/// @param on the background
+/// @param signs collects what is drawn, in words
+public record LogTrack(
+        DrawingBuilder drawing,
+        Palette palette,
+        Box box,
+        OffsetWindow window,
+        Tint on,
+        Signs signs) {
+    /// The box of a column's cell.
+    public Box cell(long column) {
+        return new Box(window.x(column), box.y(), window.cellWidth(), box.height());
+    }
+
+    /// How far the line of a mark extends above and below the cells.
+    double reach() {
+        return window.detail() == Detail.NAMED ? 4 : Math.max(2, Math.round(box.height() * 0.17));
+    }
+}

@@ -1,0 +1,142 @@
+package dev.vitrine.ui.log;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.model.TransactionPart;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+/// Draws cells with the text of their record.
+///
+/// Committed records are filled, others have a dashed edge. Lost and truncated records are struck
+/// out. A record of an open transaction has a frame, and one of an aborted transaction has stripes.
+record NamedCells(LogTrack track, ReplicaRole role) {
+    static final double RADIUS = 5;
+    private static final double EDGE = 1.5;
+    private static final double OFFLINE_SHARE = 0.3;
+    private static final double TEXT_HEIGHT = 14;
+
+    /// How much of a leader's cell has the hue for text. White letters are readable on it.
+    private static final double DEEP = 0.65;
+
+    void draw(Cell cell, Box box) {
+        track.signs().add(cell);
+        if (cell.part().isMarker()) {
+            MarkerSign.draw(track.drawing(), box, cell.part(), track.on());
+            return;
+        }
+        if (cell.part() == TransactionPart.ABORTED) {
+            aborted(cell, box);
+            return;
+        }
+        switch (cell.state()) {
+            case COMMITTED -> filled(cell, box);
+            case UNCOMMITTED -> open(cell, box, Ink.hue(cell.hue()), Ink.hueText(cell.hue()));
+            case DIVERGED -> open(cell, box, Ink.DANGER, Ink.DANGER_TEXT);
+            case LOST, TRUNCATED -> struckOut(cell, box);
+            case DELETED -> add(new Shape.Icon(Shape.Glyph.DASH, box, Tint.of(Ink.FAINT)));
+        }
+        if (cell.part() == TransactionPart.OPEN) {
+            Tint edge = Tint.of(Ink.ACCENT);
+            add(new Shape.Plate(box.inset(-1), radius(box) + 1, null, edge, 2, Shape.Dash.DASHED));
+        }
+    }
+
+    private void filled(Cell cell, Box box) {
+        Tint fill = fill(cell);
+        Box inner = plate(cell, box, fill, null);
+        text(cell, inner, track.palette().letterOn(fill), fill);
+    }
+
+    private Tint fill(Cell cell) {
+        if (cell.isTombstone()) {
+            boolean leads = role == ReplicaRole.LEADER;
+            return leads ? Tint.of(Ink.MUTED) : Tint.mix(Ink.MUTED, 0.5, track.on());
+        }
+        Ink hue = Ink.hue(cell.hue());
+        return switch (role) {
+            case LEADER -> Tint.mix(Ink.hueText(cell.hue()), DEEP, hue);
+            case IN_SYNC, OUT_OF_SYNC -> Tint.mix(hue, track.palette().paleShare(), track.on());
+            case GONE -> Tint.mix(hue, OFFLINE_SHARE, track.on());
+        };
+    }
+
+    private void open(Cell cell, Box box, Ink edge, Ink letters) {
+        text(cell, plate(cell, box, null, Tint.of(edge)), letters, track.on());
+    }
+
+    /// A tombstone has a round top and stands on the ground.
+    ///
+    /// @return the room for its text
+    private Box plate(Cell cell, Box box, @Nullable Tint fill, @Nullable Tint edge) {
+        Shape.Dash dash = edge == null ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        double width = edge == null ? 0 : EDGE;
+        if (!cell.isTombstone()) {
+            add(new Shape.Plate(box, radius(box), fill, edge, width, dash));
+            return box;
+        }
+        Box narrow = new Box(box.x() + 1, box.y(), box.width() - 2, box.height());
+        double radius = Math.min(narrow.width(), narrow.height()) / 2;
+        add(new Shape.Plate(narrow, radius, fill, edge, width, dash));
+        if (fill != null) {
+            double half = Math.floor(box.height() / 2);
+            Box lower = new Box(narrow.x(), box.bottom() - half, narrow.width(), half);
+            add(new Shape.Plate(lower, 0, fill, null, 0, Shape.Dash.SOLID));
+        }
+        double ground = box.bottom() - 1;
+        add(new Shape.Line(box.x(), ground, box.right(), ground, 2, Tint.of(Ink.MUTED)));
+        return narrow;
+    }
+
+    private void aborted(Cell cell, Box box) {
+        Tint on = track.on();
+        add(new Shape.Cells(box, box.width(), 1, Shape.Look.HATCHED, Tint.of(Ink.DANGER), on));
+        if (hasText(cell, box)) {
+            double top = box.centreY() - TEXT_HEIGHT / 2;
+            Box line = new Box(box.x() + 1, top, box.width() - 2, TEXT_HEIGHT);
+            add(new Shape.Plate(line, 0, on, null, 0, Shape.Dash.SOLID));
+            text(cell, box, Ink.MUTED, on);
+        }
+    }
+
+    /// The text of the record with a line through it; a cross if there is no text.
+    private void struckOut(Cell cell, Box box) {
+        boolean lost = cell.state() == RecordState.LOST;
+        Tint edge = Tint.of(lost ? Ink.DANGER : Ink.MUTED);
+        Tint fill = lost ? Tint.mix(Ink.DANGER, 0.12, track.on()) : track.on();
+        Shape.Dash dash = lost ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        add(new Shape.Plate(box, radius(box), fill, edge, EDGE, dash));
+        Ink ink = lost ? Ink.DANGER_TEXT : Ink.MUTED;
+        if (hasText(cell, box)) {
+            text(cell, box, ink, fill);
+            double y = box.centreY();
+            add(new Shape.Line(box.x() + EDGE, y, box.right() - EDGE, y, 1, Tint.of(ink)));
+        } else {
+            add(new Shape.Icon(Shape.Glyph.CROSS, box, Tint.of(ink)));
+        }
+    }
+
+    private static boolean hasText(Cell cell, Box box) {
+        return box.height() >= TEXT_HEIGHT && !cell.text().isEmpty();
+    }
+
+    private void text(Cell cell, Box box, Ink ink, Tint on) {
+        if (hasText(cell, box)) {
+            DrawingBuilder drawing = track.drawing();
+            CellLabel label = CellLabel.of(cell.text(), box.width(), drawing::width);
+            drawing.labelCentred(
+                    box.centreX(), box.centreY(), label.text(), label.style(), Tint.of(ink), on);
+        }
+    }
+
+    private static double radius(Box box) {
+        return Math.min(RADIUS, box.height() * 0.3);
+    }
+
+    private void add(Shape shape) {
+        track.drawing().add(shape);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.vitrine.ui.log;
+
+/// The visible offsets and the places of their columns.
+///
+/// @param x the left edge of the first column
+/// @param pitch from one column to the next
+/// @param from the offset of the first column
+/// @param airAt the offset that has extra room before it for a line, or [LogRow#NEVER]
+public record OffsetWindow(double x, double pitch, long from, int columns, long airAt) {
+    /// The extra room for a line between small cells.
+    public static final double AIR = 4;
+
+    /// In so many columns at the left, squares fade if the log has older records.
+    public static final int FADED_COLUMNS = 2;
+
+    /// A window whose columns are evenly spaced.
+    public OffsetWindow(double x, double pitch, long from, int columns) {
+        this(x, pitch, from, columns, LogRow.NEVER);
+    }
+
+    public Detail detail() {
+        return Detail.of(pitch);
+    }
+
+    public long to() {
+        return from + columns;
+    }
+
+    public double right() {
+        return x(to());
+    }
+
+    /// The left edge of an offset's cell.
+    public double x(long offset) {
+        return x + (offset - from) * pitch + (offset >= airAt ? AIR : 0);
+    }
+
+    public double cellWidth() {
+        return pitch - detail().gap();
+    }
+
+    /// The x of the line before an offset, between two cells.
+    public double edge(long offset) {
+        double room = detail().gap() + (offset == airAt ? AIR : 0);
+        return Math.round(x(offset) - Math.ceil(room / 2));
+    }
+
+    public boolean shows(long offset) {
+        return from <= offset && offset < to();
+    }
+
+    /// Whether the line before an offset is within.
+    public boolean showsEdge(long offset) {
+        return from <= offset && offset <= to();
+    }
+}

@@ -1,0 +1,150 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogMark;
+import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.RecordText;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Truncation;
+import dev.vitrine.ui.model.TransactionPart;
+import dev.vitrine.ui.theme.Ink;
+
+/// Describes a log with named cells for the mouse and for screen readers: each cell and each mark.
+/// It also writes how many records are truncated, and how many have no cell.
+record StageLogElements(LogDrawing drawn) {
+    /// The number of truncated records lies a little lower than the offsets, like their cells.
+    private static final double SHIFT = 1.5;
+
+    void add() {
+        drawn.eachCell(this::cell);
+        drawn.row().truncations().forEach(this::truncated);
+        older();
+        ReplicaView log = drawn.row().log();
+        Box high = drawn.line(LogMark.HIGH_WATERMARK);
+        if (high != null) {
+            String text = say("high watermark %s", NumberFormats.grouped(log.highWatermark()));
+            String tip = say("%s: every in-sync replica has the records before it", text);
+            add("high-watermark", text, tip, high);
+        }
+        Box stable = drawn.line(LogMark.LAST_STABLE_OFFSET);
+        if (stable != null) {
+            String text =
+                    say("last stable offset %s", NumberFormats.grouped(log.lastStableOffset()));
+            String tip =
+                    say(
+                            "%s: a transaction is open from here on. Consumers with"
+                                    + " read_committed wait.",
+                            text);
+            add("last-stable-offset", text, tip, stable);
+        }
+    }
+
+    void add(String what, String text, String tip, Box box) {
+        String id = drawn.row().id(what);
+        drawn.track()
+                .drawing()
+                .add(new DrawnElement(id, DrawnElement.Role.READING, text, "", tip, box));
+    }
+
+    private void cell(Cell cell, Box box) {
+        ReplicaView log = drawn.row().log();
+        RecordRow record = cell.record();
+        Meaning meaning = meaning(cell);
+        String tip = say("%s, offset %s", log.id(), NumberFormats.grouped(cell.offset()));
+        tip += record == null ? "" : "\n" + RecordText.inTip(record);
+        tip += meaning.text.isEmpty() ? "" : "\n" + meaning.text;
+        tip += cell.part() == TransactionPart.NONE ? "" : "\n" + cell.part().text();
+        drawn.track()
+                .drawing()
+                .add(
+                        new DrawnElement(
+                                drawn.row().id(cell.ghost() == null ? "cell" : "cut")
+                                        + "-"
+                                        + cell.offset(),
+                                DrawnElement.Role.RECORD,
+                                cell.text(),
+                                meaning.state,
+                                tip,
+                                box,
+                                new Subject.OfReplica(
+                                        log.id().topic(), log.id().partition(), log.node())));
+    }
+
+    /// The state of a cell's element, and a line for its tip.
+    private record Meaning(String state, String text) {}
+
+    private Meaning meaning(Cell cell) {
+        String state = cell.state().name();
+        return switch (cell.state()) {
+            case COMMITTED ->
+                    switch (drawn.row().role()) {
+                        case GONE -> new Meaning("OFFLINE", say("on a broker that is down"));
+                        case OUT_OF_SYNC ->
+                                new Meaning("OUT_OF_SYNC", say("on a replica that is not in sync"));
+                        case LEADER, IN_SYNC ->
+                                new Meaning(cell.isTombstone() ? "TOMBSTONE" : state, "");
+                    };
+            case UNCOMMITTED, DIVERGED ->
+                    new Meaning(state, say("not on all in-sync replicas yet"));
+            case LOST -> new Meaning(state, say("acknowledged, and lost"));
+            case TRUNCATED -> new Meaning(state, say("truncated from this log"));
+            case DELETED -> new Meaning(state, say("deleted; its offset is not used again"));
+        };
+    }
+
+    /// Truncated records have their number in place of offsets.
+    private void truncated(Truncation truncation) {
+        LogTrack track = drawn.track();
+        if (!track.window().shows(truncation.place())) {
+            return;
+        }
+        Ghost ghost = truncation.ghost();
+        long lost = ghost.lost().stream().mapToLong(Range::size).sum();
+        String text =
+                lost > 0
+                        ? say("%s lost", NumberFormats.grouped(lost))
+                        : say("%s deleted", NumberFormats.grouped(ghost.range().size()));
+        double x = track.window().x(truncation.place()) + SHIFT;
+        double top = track.box().bottom() + RecordMeasures.READ;
+        double y = top + RecordMeasures.OFFSETS / 2 + SHIFT;
+        Ink ink = lost > 0 ? Ink.DANGER_TEXT : Ink.MUTED;
+        double end = track.drawing().label(x, y, text, TextStyle.SMALL_STRONG, ink, track.on());
+        Box box = new Box(x, top, end - x, RecordMeasures.OFFSETS);
+        add("deleted", text, say("truncated from this log"), box);
+    }
+
+    /// How many older records have no cell.
+    private void older() {
+        LogTrack track = drawn.track();
+        ReplicaView log = drawn.row().log();
+        long older = track.window().from() - log.logStartOffset();
+        if (older <= 0) {
+            return;
+        }
+        // A compacted log has fewer records than offsets.
+        boolean isCounted = log.compactedTo() <= log.logStartOffset();
+        String brief = say("%s older", "").strip();
+        String whole = isCounted ? say("%s older", NumberFormats.grouped(older)) : brief;
+        Box all = track.box();
+        double room = track.window().x() - all.x() - RecordMeasures.GAP;
+        String text = track.drawing().width(whole, TextStyle.SMALL) <= room ? whole : brief;
+        Ink ink = drawn.row().role() == ReplicaRole.GONE ? Ink.DEAD_TEXT : Ink.MUTED;
+        double end =
+                track.drawing()
+                        .label(all.x(), all.centreY(), text, TextStyle.SMALL, ink, track.on());
+        Box box = new Box(all.x(), all.y(), end - all.x(), all.height());
+        add("older", text, say("%s records are not drawn", whole), box);
+    }
+}

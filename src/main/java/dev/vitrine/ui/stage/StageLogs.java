@@ -1,0 +1,176 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogLabels;
+import dev.vitrine.ui.log.LogMark;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.log.Truncation;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Puts a replica's log on a broker's card, at any zoom level: it chooses the offsets, and what the
+/// lesson has explained, and leaves the look to [LogDrawing].
+///
+/// @param wanted records that the user asked to see
+record StageLogs(
+        DrawingBuilder drawing,
+        Palette palette,
+        StageContent content,
+        RecordContents contents,
+        RecordHighlight wanted) {
+    /// Named cells leave so many columns free for the number of older records.
+    private static final int NOTE_COLUMNS = 2;
+
+    /// Where a row has room for its log.
+    ///
+    /// @param pitch from one cell to the next
+    /// @param on the background
+    record Room(Box box, double pitch, int columns, Tint on) {}
+
+    LogDrawing draw(
+            NodeView node, PartitionView partition, ReplicaView log, Room room, Signs signs) {
+        boolean isNamed = Detail.of(room.pitch) == Detail.NAMED;
+        long first = RecordMeasures.first(partition, room.columns);
+        boolean showsAll =
+                isNamed && Truncation.reach(partition, content.nowMs()) - first <= room.columns;
+        int free = isNamed && !showsAll ? Math.min(NOTE_COLUMNS, room.columns - 1) : 0;
+        LogScroll scroll = new LogScroll(partition, room.columns - free);
+        first = showsAll ? first : scroll.first(content.nowMs());
+        long faded = isNamed ? 0 : OffsetWindow.FADED_COLUMNS;
+        long behind = LogScroll.end(partition) - log.logEndOffset();
+        boolean isLeftBehind =
+                behind > 0 && log.logStartOffset() < first && log.logEndOffset() <= first + faded;
+        first = isLeftBehind ? scroll.lastPage(log) : first;
+
+        long high = log.highWatermark();
+        OffsetWindow window =
+                new OffsetWindow(
+                        room.box.x() + free * room.pitch,
+                        room.pitch,
+                        first,
+                        scroll.columns(),
+                        !isNamed && showsHighWatermark(node) && high > first ? high : LogRow.NEVER);
+        LogRow row = row(node, partition, log, window);
+        LogTrack track = new LogTrack(drawing, palette, room.box, window, room.on, signs);
+        LogDrawing drawn = new LogDrawing(row, track);
+        drawn.draw(wanted);
+
+        LogLabels labels = new LogLabels(row, track);
+        if (isNamed) {
+            labelNamedCells(labels, room.box);
+            new StageLogElements(drawn).add();
+        } else {
+            labelSmallCells(labels);
+        }
+        if (isLeftBehind) {
+            behind(labels, drawn, behind);
+        }
+        if (window.detail() == Detail.SQUARE
+                && partition.isOffline()
+                && node.isUp()
+                && log.lost().isEmpty()
+                && labels.note(say(Signs.NO_LEADER), TextStyle.SMALL_STRONG, Ink.DANGER_TEXT)
+                        != null) {
+            signs.add(Signs.NO_LEADER);
+        }
+        return drawn;
+    }
+
+    private LogRow row(
+            NodeView node, PartitionView partition, ReplicaView log, OffsetWindow window) {
+        StageOptions options = content.options();
+        // Only a record says to which transaction it belongs.
+        boolean needsRecords =
+                window.detail() == Detail.NAMED
+                        || (window.detail() == Detail.SQUARE && !log.transactions().isEmpty());
+        if (needsRecords) {
+            contents.want(partition, log, node.isUp(), window.from(), window.to());
+        }
+        List<LogMark> marks = new ArrayList<>();
+        if (showsHighWatermark(node)) {
+            marks.add(LogMark.HIGH_WATERMARK);
+        }
+        if (node.isUp() && needsRecords && ReaderMarks.isHeldBack(log)) {
+            marks.add(LogMark.LAST_STABLE_OFFSET);
+        }
+        boolean byEpoch = window.detail() == Detail.NAMED && options.coloursEpochs();
+        return new LogRow(
+                log,
+                ReplicaRole.of(node, partition),
+                node.isUp() && options.explains(Term.REPLICA) ? log.highWatermark() : LogRow.NEVER,
+                LogRow.NEVER,
+                byEpoch ? LogRow.BY_EPOCH : content.hue(partition.id()),
+                truncation(partition, log),
+                marks,
+                needsRecords ? contents : null);
+    }
+
+    private boolean showsHighWatermark(NodeView node) {
+        return node.isUp() && content.options().explains(Term.HIGH_WATERMARK);
+    }
+
+    /// A row has room for one: that with the lost records that the user asked to see, or else the
+    /// newest.
+    private List<Truncation> truncation(PartitionView partition, ReplicaView log) {
+        List<Range> asked = wanted.lost() ? wanted.of(log.id()) : List.of();
+        for (Ghost ghost : log.ghosts().reversed()) {
+            if (ghost.lost().stream().anyMatch(lost -> asked.stream().anyMatch(lost::overlaps))) {
+                return List.of(Truncation.afterTheEnd(ghost, log));
+            }
+        }
+        Truncation newest = Truncation.newest(partition, log, content.nowMs());
+        return newest == null ? List.of() : List.of(newest);
+    }
+
+    private void labelNamedCells(LogLabels labels, Box cells) {
+        double top = cells.bottom() + RecordMeasures.READ;
+        if (content.options().explains(Term.OFFSET)) {
+            labels.offsets(top + RecordMeasures.OFFSETS / 2);
+        }
+        if (content.options().coloursEpochs()) {
+            labels.epochNames(top + RecordMeasures.OFFSETS + RecordMeasures.MARK / 2);
+        }
+    }
+
+    private void labelSmallCells(LogLabels labels) {
+        if (content.options().explains(Term.LEADER_EPOCH)) {
+            labels.epochStarts();
+        }
+        labels.highWatermark();
+        labels.dropped();
+    }
+
+    private void behind(LogLabels labels, LogDrawing drawn, long records) {
+        String text = say("%s behind", NumberFormats.grouped(records));
+        Box box = labels.note(text, TextStyle.SMALL, labels.quiet());
+        if (box != null) {
+            drawn.track().signs().add(text);
+            if (drawn.track().window().detail() == Detail.NAMED) {
+                new StageLogElements(drawn)
+                        .add("behind", text, say("%s the longest replica", text), box);
+            }
+        }
+    }
+}

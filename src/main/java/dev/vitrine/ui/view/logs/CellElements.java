@@ -1,0 +1,78 @@
+package dev.vitrine.ui.view.logs;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.RecordState;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.model.TransactionPart;
+
+/// Describes the cells of one replica for the mouse and for screen readers.
+record CellElements(DrawingBuilder drawing, LogRow row, RecordFateText fates) {
+    void add(Cell cell, Box box) {
+        if (cell.state() == RecordState.DELETED) {
+            return;
+        }
+        int node = row.log().node();
+        Ghost ghost = cell.ghost();
+        RecordRow record = cell.record();
+        StringBuilder tip =
+                new StringBuilder(say("Offset ")).append(NumberFormats.grouped(cell.offset()));
+        tip.append(say(" on broker ")).append(node);
+        tip.append(ghost == null ? inTheLog(cell) : truncated(cell, ghost));
+        String id = ghost == null ? "cell-" + node : "ghost-" + node + "-" + ghost.atMs();
+        drawing.add(
+                new DrawnElement(
+                                id + "-" + cell.offset(),
+                                DrawnElement.Role.RECORD,
+                                record == null ? "" : record.key(),
+                                cell.isDuplicate() ? "DUPLICATE" : cell.state().name(),
+                                tip.toString(),
+                                box)
+                        .with(new RecordOffset(cell.offset())));
+    }
+
+    private String inTheLog(Cell cell) {
+        ReplicaView log = row.log();
+        String what =
+                switch (cell.state()) {
+                    // In a log with transactions the word would say how one has ended.
+                    case COMMITTED ->
+                            say(
+                                    log.transactions().isEmpty()
+                                            ? "committed: on all in-sync replicas"
+                                            : "on all in-sync replicas");
+                    case UNCOMMITTED -> say("not committed yet: not on all in-sync replicas");
+                    case DIVERGED -> say("not in the leader's log, will be cut off");
+                    case LOST -> say("acknowledged, LOST: not in the leader's log");
+                    case TRUNCATED, DELETED -> throw new IllegalArgumentException("not in the log");
+                };
+        StringBuilder tip = new StringBuilder(say("\nleader epoch "));
+        tip.append(log.epochAt(cell.offset())).append(", ").append(what);
+        boolean isDown = row.role() == ReplicaRole.GONE;
+        if (cell.record() != null) {
+            tip.append('\n').append(fates.text(cell.record()));
+            tip.append(cell.part() == TransactionPart.NONE ? "" : "\n" + cell.part().text());
+            tip.append(isDown ? say("\nread before the broker went down") : "");
+        } else if (isDown) {
+            tip.append(say("\nunknown record: it was not read before the broker went down"));
+        }
+        return tip.toString();
+    }
+
+    private String truncated(Cell cell, Ghost ghost) {
+        boolean lost = cell.state() == RecordState.LOST;
+        return say(", leader epoch ")
+                + ghost.epochAt(cell.offset())
+                + say(lost ? "\nacknowledged, then cut off: LOST" : "\ncut off")
+                + (cell.record() == null ? "" : "\n" + fates.text(cell.record()));
+    }
+}
