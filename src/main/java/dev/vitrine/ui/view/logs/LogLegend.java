@@ -94,7 +94,10 @@ record LogLegend(
         Set<TransactionPart> parts = EnumSet.noneOf(TransactionPart.class);
         for (Row row : comparison.rows()) {
             LogRow cells = comparison.logRow(row, records);
-            for (Cell cell : cells == null ? List.<Cell>of() : cells.cells(window)) {
+            if (cells == null) {
+                continue;
+            }
+            for (Cell cell : cells.cells(window)) {
                 if (cell.ghost() == null && cell.state() != RecordState.DELETED) {
                     epochs.add(cells.log().epochAt(cell.offset()));
                 }
