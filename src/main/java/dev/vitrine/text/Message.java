@@ -49,11 +49,6 @@ public record Message(String template, List<Object> values) {
         };
     }
 
-    /// This message, continued by another.
-    public Message then(Message rest) {
-        return of("%s%s", this, rest);
-    }
-
     public boolean isEmpty() {
         return template.isEmpty();
     }

@@ -162,14 +162,11 @@ final class TextsTest {
                         Map.of(
                                 "broker %s", "Broker %s",
                                 "%s leads %s", "%2$s wird von %1$s geleitet",
-                                " since %s s", " seit %s s",
                                 "the log", "das Log")));
-        Message leads =
-                Message.of("%s leads %s", Message.of("broker %s", 2), "the log")
-                        .then(Message.of(" since %s s", 3));
+        Message leads = Message.of("%s leads %s", Message.of("broker %s", 2), "the log");
 
-        assertThat(Texts.say(leads)).isEqualTo("the log wird von Broker 2 geleitet seit 3 s");
-        assertThat(leads).hasToString("broker 2 leads the log since 3 s");
+        assertThat(Texts.say(leads)).isEqualTo("the log wird von Broker 2 geleitet");
+        assertThat(leads).hasToString("broker 2 leads the log");
         assertThat(Texts.say(Message.of("nobody knows"))).isEqualTo("nobody knows");
         assertThat(Texts.say(Message.plain("the log"))).isEqualTo("the log");
     }

@@ -297,7 +297,9 @@ public final class LessonLibrary {
     public Language phrases() {
         Map<String, String> all = new LinkedHashMap<>(Phrases.shipped(language));
         for (String name : List.of(Phrases.SENTENCES, Phrases.FILE)) {
-            translated(folder.resolve(name), Phrases::read).ifPresent(all::putAll);
+            translated(folder.resolve(name), Phrases::read)
+                    .map(Phrases::withWholeTexts)
+                    .ifPresent(all::putAll);
         }
         return Language.of(language, all);
     }

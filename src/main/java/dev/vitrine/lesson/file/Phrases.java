@@ -13,6 +13,7 @@ import dev.vitrine.text.Language;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +32,8 @@ public final class Phrases {
     static final String SENTENCES = "sentences.json";
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final Pattern SEPARATOR = Pattern.compile("^[\\s,;:·]+");
 
     /// A placeholder in a text.
     private static final Pattern PLACE = Pattern.compile("%(?:\\d\\$)?[sd]");
@@ -71,6 +74,24 @@ public final class Phrases {
                             check(english, read.getOrDefault(english, english), source, field));
         }
         return read;
+    }
+
+    /// Adds the whole texts that replaced parts of sentences, so that older files translate them:
+    /// `rack %s` for `, rack `, and `%s is killed` for ` is killed`.
+    static Map<String, String> withWholeTexts(Map<String, String> read) {
+        Map<String, String> all = new HashMap<>(read);
+        read.forEach((english, there) -> {
+            String value = english.endsWith(" ") ? "%s" : "";
+            all.putIfAbsent(
+                    SEPARATOR.matcher(english).replaceFirst("") + value,
+                    SEPARATOR.matcher(there).replaceFirst("") + value);
+            String subject =
+                    english.startsWith(" ") ? "%s" : english.startsWith("so ") ? "%s, " : "";
+            if (!there.contains("$")) {
+                all.putIfAbsent(subject + english, subject + there);
+            }
+        });
+        return all;
     }
 
     /// Whether a file has texts of the window.

@@ -42,7 +42,7 @@ final class NodeCauses implements Copyable {
                 Kind.START,
                 e.atMs(),
                 e.node(),
-                Message.of(" starts"),
+                Message.of("%s starts", name(e.node())),
                 new ChangeKey.NodeStarted(e.node()));
     }
 
@@ -51,7 +51,7 @@ final class NodeCauses implements Copyable {
                 Kind.NODE,
                 e.atMs(),
                 e.node(),
-                Message.of(" is stopping"),
+                Message.of("%s is stopping", name(e.node())),
                 new ChangeKey.NodeStopping(e.node()));
     }
 
@@ -61,31 +61,33 @@ final class NodeCauses implements Copyable {
                     Kind.NODE,
                     e.atMs(),
                     e.node(),
-                    Message.of(" is paused"),
+                    Message.of("%s is paused", name(e.node())),
                     new ChangeKey.NodePaused(e.node()));
         } else {
             node(
                     Kind.NODE,
                     e.atMs(),
                     e.node(),
-                    Message.of(" goes on"),
+                    Message.of("%s goes on", name(e.node())),
                     new ChangeKey.NodeResumed(e.node()));
         }
     }
 
-    private void node(Kind kind, long atMs, int node, Message does, ChangeKey key) {
-        changes.root(atMs, kind, new Subject.OfNode(node), name(node).then(does), key);
+    private void node(Kind kind, long atMs, int node, Message text, ChangeKey key) {
+        changes.root(atMs, kind, new Subject.OfNode(node), text, key);
     }
 
     void ended(Event.NodeEnded e) {
         Message text =
                 switch (e.ending()) {
-                    case STOPPED -> Message.of(" has stopped");
-                    case KILLED -> Message.of(" is killed");
-                    case POWER_LOST -> Message.of(" loses power");
+                    case STOPPED -> Message.of("%s has stopped", name(e.node()));
+                    case KILLED -> Message.of("%s is killed", name(e.node()));
+                    case POWER_LOST -> Message.of("%s loses power", name(e.node()));
                     case DISK_FAILED ->
-                            Message.of(" stops because its disk failed: %s", e.detail());
-                    case FAILED -> Message.of(" fails: %s", e.detail());
+                            Message.of(
+                                    "%s stops because its disk failed: %s",
+                                    name(e.node()), e.detail());
+                    case FAILED -> Message.of("%s fails: %s", name(e.node()), e.detail());
                 };
         long cause =
                 switch (e.ending()) {
@@ -98,7 +100,7 @@ final class NodeCauses implements Copyable {
                 e.atMs(),
                 Kind.NODE,
                 new Subject.OfNode(e.node()),
-                name(e.node()).then(text),
+                text,
                 Reason.NONE,
                 cause,
                 new ChangeKey.NodeEnded(e.node()));
@@ -146,7 +148,7 @@ final class NodeCauses implements Copyable {
         client(
                 e.atMs(),
                 e.client(),
-                Message.of(" starts"),
+                Message.of("%s starts", e.client()),
                 ClusterChange.ROOT,
                 new ChangeKey.ClientStarted(e.client()));
     }
@@ -155,7 +157,7 @@ final class NodeCauses implements Copyable {
         client(
                 e.atMs(),
                 e.client(),
-                Message.of(" is stopping"),
+                Message.of("%s is stopping", e.client()),
                 ClusterChange.ROOT,
                 new ChangeKey.ClientStopped(e.client()));
     }
@@ -169,20 +171,13 @@ final class NodeCauses implements Copyable {
                 e.atMs(),
                 e.client(),
                 fails
-                        ? Message.of(" stops: %s", ReasonText.message(e.why()))
-                        : Message.of(" stops"),
+                        ? Message.of("%s stops: %s", e.client(), ReasonText.message(e.why()))
+                        : Message.of("%s stops", e.client()),
                 fails || asked != ClusterChange.UNKNOWN ? asked : ClusterChange.ROOT,
                 key);
     }
 
-    private void client(long atMs, String client, Message does, long cause, ChangeKey key) {
-        changes.add(
-                atMs,
-                Kind.CLIENT,
-                new Subject.OfClient(client),
-                Message.plain(client).then(does),
-                Reason.NONE,
-                cause,
-                key);
+    private void client(long atMs, String client, Message text, long cause, ChangeKey key) {
+        changes.add(atMs, Kind.CLIENT, new Subject.OfClient(client), text, Reason.NONE, cause, key);
     }
 }

@@ -35,7 +35,7 @@ final class QuorumCauses implements Copyable {
                                 : gone;
                 add(
                         e,
-                        Message.of(" starts a pre-vote"),
+                        Message.of("%s starts a pre-vote", nodes.name(e.node())),
                         cause,
                         new ChangeKey.ElectionStarted(node));
                 if (gone != ClusterChange.UNKNOWN) {
@@ -45,20 +45,24 @@ final class QuorumCauses implements Copyable {
             case CANDIDATE ->
                     add(
                             e,
-                            Message.of(" starts an election, epoch %s", e.term()),
+                            Message.of(
+                                    "%s starts an election, epoch %s",
+                                    nodes.name(e.node()), e.term()),
                             changes.newest(new ChangeKey.ElectionStarted(node)),
                             new ChangeKey.ElectionStarted(node));
             case LEADER ->
                     add(
                             e,
-                            Message.of(" is elected, epoch %s", e.term()),
+                            Message.of("%s is elected, epoch %s", nodes.name(e.node()), e.term()),
                             changes.newest(new ChangeKey.ElectionStarted(node)),
                             new ChangeKey.ElectionWon(node, e.term()));
             case RESIGNED -> {
                 if (!(e.why() instanceof Reason.Starting)) {
                     add(
                             e,
-                            Message.of(" resigns as leader of epoch %s", e.term()),
+                            Message.of(
+                                    "%s resigns as leader of epoch %s",
+                                    nodes.name(e.node()), e.term()),
                             changes.newest(new ChangeKey.NodeStopping(node)),
                             new ChangeKey.LeaderResigned(node));
                 }
@@ -89,15 +93,8 @@ final class QuorumCauses implements Copyable {
                         new ChangeKey.LeaderResigned(leader)));
     }
 
-    private void add(Event.QuorumRoleTaken e, Message does, long cause, ChangeKey key) {
-        changes.add(
-                e.atMs(),
-                Kind.QUORUM,
-                new Subject.OfNode(e.node()),
-                nodes.name(e.node()).then(does),
-                e.why(),
-                cause,
-                key);
+    private void add(Event.QuorumRoleTaken e, Message text, long cause, ChangeKey key) {
+        changes.add(e.atMs(), Kind.QUORUM, new Subject.OfNode(e.node()), text, e.why(), cause, key);
     }
 
     void controllerActivated(Event.ControllerActivated e) {

@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Says in one short sentence what happened last in the cluster, and why: the short form of a
 /// [CauseChain].
@@ -86,13 +87,13 @@ public final class ShortCause {
                                     partition(change)));
             case ChangeEffect.PartitionMoved moved -> partition(change, moved);
             case ChangeEffect.LogTruncated(int broker) ->
-                    found(
+                    new Found(
                             change,
                             2,
                             Message.of(
-                                    "Broker %s had records that the leader of %s does not have",
-                                    broker, partition(change)),
-                            Message.of("so it deleted them"));
+                                    "Broker %s had records that the leader of %s does not have, so"
+                                            + " it deleted them",
+                                    broker, partition(change)));
             case ChangeEffect.RecordsDeleted(long before, Reason why) ->
                     new Found(
                             change,
@@ -121,10 +122,12 @@ public final class ShortCause {
             case ChangeEffect.GroupAssigned(boolean isFirst) ->
                     group(
                             change,
-                            Message.of(
-                                    isFirst
-                                            ? "so its partitions were shared out"
-                                            : "so its partitions were shared out again"));
+                            cause ->
+                                    Message.of(
+                                            isFirst
+                                                    ? "%s, so its partitions were shared out"
+                                                    : "%s, so its partitions were shared out again",
+                                            cause));
             case ChangeEffect.GroupHeldBack(TopicPartition id) ->
                     new Found(
                             change,
@@ -133,17 +136,15 @@ public final class ShortCause {
                                     "The group %s waits, because a transaction in %s is still open",
                                     ((Subject.OfGroup) change.about()).group(), id));
             case ChangeEffect.GroupEmptied() ->
-                    group(change, Message.of("so nobody reads its partitions now"));
+                    group(
+                            change,
+                            cause -> Message.of("%s, so nobody reads its partitions now", cause));
             case ChangeEffect.None _,
                     ChangeEffect.BrokerFenced _,
                     ChangeEffect.MemberJoined _,
                     ChangeEffect.MemberLeft _ ->
                     null;
         };
-    }
-
-    private static Found found(ClusterChange change, int rank, Message cause, Message effect) {
-        return new Found(change, rank, Message.of("%s, %s", cause, effect));
     }
 
     private static String partition(ClusterChange change) {
@@ -195,16 +196,16 @@ public final class ShortCause {
                     : new Found(change, 3, Message.of("Broker %s now leads %s", leader, partition));
         }
         if (leader < 0) {
-            return found(change, 3, cause, Message.of("so %s has no leader now", partition));
+            return new Found(
+                    change, 3, Message.of("%s, so %s has no leader now", cause, partition));
         }
         int moves = movedWith(change, moved.before().leader());
-        return found(
+        return new Found(
                 change,
                 3,
-                cause,
                 moves == 1
-                        ? Message.of("so broker %s now leads %s", leader, partition)
-                        : Message.of("so %s partitions now have other leaders", moves));
+                        ? Message.of("%s, so broker %s now leads %s", cause, leader, partition)
+                        : Message.of("%s, so %s partitions now have other leaders", cause, moves));
     }
 
     /// How many partitions lost this leader to another for the same cause.
@@ -228,22 +229,26 @@ public final class ShortCause {
     private @Nullable Found inSync(ClusterChange change, ChangeEffect.PartitionMoved moved) {
         List<Integer> joined = without(moved.now(), moved.before());
         if (!joined.isEmpty()) {
-            return found(
+            return new Found(
                     change,
                     1,
-                    Message.of("Broker %s copied everything", joined.getFirst()),
-                    Message.of("so it is in sync again"));
+                    Message.of(
+                            "Broker %s copied everything, so it is in sync again",
+                            joined.getFirst()));
         }
         List<Integer> left = without(moved.before(), moved.now());
         if (left.isEmpty()) {
             return null;
         }
         Message cause = whyBroker(change, moved.why());
-        return found(
+        return new Found(
                 change,
                 1,
-                cause == null ? Message.of("Broker %s copied too slowly", left.getFirst()) : cause,
-                Message.of("so it is no longer in sync"));
+                Message.of(
+                        "%s, so it is no longer in sync",
+                        cause == null
+                                ? Message.of("Broker %s copied too slowly", left.getFirst())
+                                : cause));
     }
 
     /// The in-sync replicas of one that the other does not have.
@@ -279,7 +284,7 @@ public final class ShortCause {
     // ---- groups --------------------------------------------------------------------------------
 
     /// Null when no member joined or left: then the step belongs to an earlier change.
-    private @Nullable Found group(ClusterChange change, Message effect) {
+    private @Nullable Found group(ClusterChange change, UnaryOperator<Message> effect) {
         String group = change.about() instanceof Subject.OfGroup(String name) ? name : "";
         ClusterChange member = newestMember(change);
         Message cause =
@@ -300,7 +305,7 @@ public final class ShortCause {
                             };
                     default -> null;
                 };
-        return cause == null ? null : found(change, 1, cause, effect);
+        return cause == null ? null : new Found(change, 1, effect.apply(cause));
     }
 
     /// The newest member that joined or left among the causes of a group's step.

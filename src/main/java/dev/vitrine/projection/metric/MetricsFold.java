@@ -47,7 +47,6 @@ public final class MetricsFold implements Copyable {
     private static final Message LAST_MINUTE = Message.of("per second, over the last minute");
 
     /// Kafka's metrics of partitions count these, too.
-    private static final Message INTERNAL = Message.of(", internal topics included");
 
     private static final long MINUTE_MS = 60_000;
 
@@ -311,8 +310,8 @@ public final class MetricsFold implements Copyable {
                 "UnderReplicatedPartitions",
                 REPLICA,
                 Message.of(
-                        "partitions with a replica that is not in sync, on all brokers%s",
-                        INTERNAL),
+                        "partitions with a replica that is not in sync, on all brokers, internal"
+                                + " topics included"),
                 counts.underReplicated,
                 "",
                 severity(counts.underReplicated, Severity.WARNING),
@@ -323,8 +322,7 @@ public final class MetricsFold implements Copyable {
                 REPLICA,
                 Message.of(
                         "partitions where acks=all fails: the ISR is smaller than"
-                                + " min.insync.replicas%s",
-                        INTERNAL),
+                                + " min.insync.replicas, internal topics included"),
                 counts.underMinIsr,
                 "",
                 severity(counts.underMinIsr, Severity.BAD),
@@ -333,7 +331,7 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "OfflinePartitionsCount",
                 CONTROLLER,
-                Message.of("partitions without a leader%s", INTERNAL),
+                Message.of("partitions without a leader, internal topics included"),
                 counts.offline,
                 "",
                 severity(counts.offline, Severity.BAD),
@@ -355,7 +353,9 @@ public final class MetricsFold implements Copyable {
                 strip,
                 "PreferredReplicaImbalanceCount",
                 CONTROLLER,
-                Message.of("partitions whose leader is not the preferred one%s", INTERNAL),
+                Message.of(
+                        "partitions whose leader is not the preferred one, internal topics"
+                                + " included"),
                 counts.imbalanced,
                 "",
                 Severity.PLAIN,

@@ -80,14 +80,15 @@ public final class ClientsFold implements Copyable {
         // A producer that starts again continues its totals.
         client.lost = before == null ? 0 : before.lost;
         clients.put(event.client(), client);
-        Message kind = client.produces ? Message.of("producer ") : Message.of("consumer ");
+
         activity.emit(
                 event.atMs(),
                 Severity.GOOD,
                 new Subject.OfClient(event.client()),
                 Message.of(
-                        "%s%s starts on %s",
-                        kind, event.client(), String.join(", ", event.topics())));
+                        client.produces ? "producer %s starts on %s" : "consumer %s starts on %s",
+                        event.client(),
+                        String.join(", ", event.topics())));
     }
 
     public void stopped(Event.ClientStopped event) {
@@ -239,7 +240,7 @@ public final class ClientsFold implements Copyable {
         }
         if (!isStill) {
             if (event.gaveUp()) {
-                emitGaveUp(event.atMs(), name, node, Message.EMPTY);
+                emitGaveUp(event.atMs(), name, node, false);
             }
             return;
         }
@@ -256,7 +257,7 @@ public final class ClientsFold implements Copyable {
         }
         if (event.gaveUp() && !client.gaveUp) {
             client.gaveUp = true;
-            emitGaveUp(event.atMs(), name, node, Message.of(" while time stood still"));
+            emitGaveUp(event.atMs(), name, node, true);
         }
         if (client.isDisconnected()) {
             client.goneAtMs = event.atMs();
@@ -267,12 +268,17 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    private void emitGaveUp(long atMs, String name, Message node, Message when) {
+    private void emitGaveUp(long atMs, String name, Message node, boolean isStill) {
         activity.emit(
                 atMs,
                 Severity.WARNING,
                 new Subject.OfClient(name),
-                Message.of("%s gave up waiting for %s%s", name, node, when));
+                Message.of(
+                        isStill
+                                ? "%s gave up waiting for %s while time stood still"
+                                : "%s gave up waiting for %s",
+                        name,
+                        node));
     }
 
     public void nodeEnded(int node, long atMs) {

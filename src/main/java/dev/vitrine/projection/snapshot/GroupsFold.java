@@ -134,15 +134,19 @@ public final class GroupsFold implements Copyable {
         past(event.group(), event.atMs()).reconciled(event);
         String name = name(event.group(), event.memberId());
         MemberState state = MemberState.of(event);
-        Message assigned =
-                Message.of(" has %s in epoch %s", text(event.assigned()), event.memberEpoch());
+
         Message words =
                 switch (state) {
                     case UNREVOKED_PARTITIONS ->
                             Message.of("%s must give up %s", name, text(event.pendingRevocation()));
                     case UNRELEASED_PARTITIONS ->
-                            Message.of("%s%s and waits for more", name, assigned);
-                    case STABLE, UNKNOWN -> Message.plain(name).then(assigned);
+                            Message.of(
+                                    "%s has %s in epoch %s and waits for more",
+                                    name, text(event.assigned()), event.memberEpoch());
+                    case STABLE, UNKNOWN ->
+                            Message.of(
+                                    "%s has %s in epoch %s",
+                                    name, text(event.assigned()), event.memberEpoch());
                 };
         Severity severity = state == MemberState.STABLE ? Severity.GOOD : Severity.WARNING;
         emit(event.atMs(), severity, event.group(), words);

@@ -138,12 +138,17 @@ public final class NodesFold implements Copyable {
                 };
         Message how =
                 switch (event.ending()) {
-                    case STOPPED -> Message.of(" stopped");
-                    case KILLED -> Message.of(" was killed");
-                    case POWER_LOST -> Message.of(" lost power: what was not flushed is gone");
+                    case STOPPED -> Message.of("%s stopped", text(event.node()));
+                    case KILLED -> Message.of("%s was killed", text(event.node()));
+                    case POWER_LOST ->
+                            Message.of(
+                                    "%s lost power: what was not flushed is gone",
+                                    text(event.node()));
                     case DISK_FAILED ->
-                            Message.of(" stopped because its disk failed: %s", event.detail());
-                    case FAILED -> Message.of(" failed: %s", event.detail());
+                            Message.of(
+                                    "%s stopped because its disk failed: %s",
+                                    text(event.node()), event.detail());
+                    case FAILED -> Message.of("%s failed: %s", text(event.node()), event.detail());
                 };
         live(event.node(), event.atMs(), state);
         become(event.node(), state, event.atMs(), event.detail());
@@ -154,7 +159,7 @@ public final class NodesFold implements Copyable {
                 event.atMs(),
                 event.ending() == Event.Ending.STOPPED ? Severity.WARNING : Severity.BAD,
                 new Subject.OfNode(event.node()),
-                text(event.node()).then(how));
+                how);
     }
 
     public void quorumRoleTaken(Event.QuorumRoleTaken event) {

@@ -87,13 +87,11 @@ final class PartitionFold implements Copyable {
         if (now.leader() != leader) {
             Message who =
                     now.leader() < 0
-                            ? Message.of(" has no leader")
-                            : Message.of(" is led by broker %s", now.leader());
-            activity.emit(
-                    now.atMs(),
-                    now.leader() < 0 ? Severity.BAD : Severity.GOOD,
-                    about,
-                    Message.of("%s%s, epoch %s", id, who, now.leaderEpoch()));
+                            ? Message.of("%s has no leader, epoch %s", id, now.leaderEpoch())
+                            : Message.of(
+                                    "%s is led by broker %s, epoch %s",
+                                    id, now.leader(), now.leaderEpoch());
+            activity.emit(now.atMs(), now.leader() < 0 ? Severity.BAD : Severity.GOOD, about, who);
         }
         Message moving = moving(now.addingReplicas(), now.removingReplicas());
         if (!moving.equals(moving(adding, removing))) {

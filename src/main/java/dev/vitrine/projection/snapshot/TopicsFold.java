@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /// Topics, partitions and their logs.
@@ -219,10 +220,11 @@ public final class TopicsFold implements Copyable {
                 event.partition(),
                 event.node(),
                 event.atMs(),
-                Message.of(" ignores a duplicate batch in "),
-                Message.of(
-                        ": offsets %s to %s are already stored",
-                        event.baseOffset(), event.lastOffset()));
+                (broker, id) ->
+                        Message.of(
+                                "%s ignores a duplicate batch in %s: offsets %s to %s are already"
+                                        + " stored",
+                                broker, id, event.baseOffset(), event.lastOffset()));
     }
 
     public void highWatermarkMoved(Event.HighWatermarkMoved event) {
@@ -278,8 +280,14 @@ public final class TopicsFold implements Copyable {
                 event.partition(),
                 event.node(),
                 event.atMs(),
-                Message.of(" deletes offsets %s to %s of ", event.baseOffset(), event.lastOffset()),
-                Message.of(": %s", ReasonText.message(event.why())));
+                (broker, id) ->
+                        Message.of(
+                                "%s deletes offsets %s to %s of %s: %s",
+                                broker,
+                                event.baseOffset(),
+                                event.lastOffset(),
+                                id,
+                                ReasonText.message(event.why())));
     }
 
     public void compacted(Event.LogCompacted event) {
@@ -293,23 +301,29 @@ public final class TopicsFold implements Copyable {
                 event.partition(),
                 event.node(),
                 event.atMs(),
-                Message.of(" compacts "),
-                Message.of(
-                        " up to offset %s: from %s to %s bytes",
-                        event.toOffset(), event.bytesBefore(), event.bytesAfter()));
+                (broker, id) ->
+                        Message.of(
+                                "%s compacts %s up to offset %s: from %s to %s bytes",
+                                broker,
+                                id,
+                                event.toOffset(),
+                                event.bytesBefore(),
+                                event.bytesAfter()));
     }
 
     private void emitOfReplica(
-            String name, int index, int node, long atMs, Message does, Message detail) {
+            String name,
+            int index,
+            int node,
+            long atMs,
+            BiFunction<Message, TopicPartition, Message> text) {
         Topic topic = topics.get(name);
         if (topic != null && !topic.isInternal()) {
             activity.emit(
                     atMs,
                     Severity.PLAIN,
                     new Subject.OfReplica(name, index, node),
-                    Message.of(
-                            "%s%s%s%s",
-                            nodes.text(node), does, topic.partition(index).id(), detail));
+                    text.apply(nodes.text(node), topic.partition(index).id()));
         }
     }
 

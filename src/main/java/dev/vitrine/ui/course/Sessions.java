@@ -390,14 +390,15 @@ public final class Sessions {
                 differences.isEmpty()
                         ? say("The cluster is in the same state.")
                         : say(
-                                "Some things are different: %s%s",
-                                differences.stream()
-                                        .limit(DIFFERENCES_SHOWN)
-                                        .collect(Collectors.joining(" ")),
-                                differences.size() > DIFFERENCES_SHOWN
-                                        ? say(
-                                                " There are %s more differences.",
-                                                differences.size() - DIFFERENCES_SHOWN)
+                                        "Some things are different: %s",
+                                        differences.stream()
+                                                .limit(DIFFERENCES_SHOWN)
+                                                .collect(Collectors.joining(" ")))
+                                + (differences.size() > DIFFERENCES_SHOWN
+                                        ? " "
+                                                + say(
+                                                        "There are %s more differences.",
+                                                        differences.size() - DIFFERENCES_SHOWN)
                                         : "");
         Branch branch = travel.branches().running();
         branch.replayed(started.cluster().clock().nowMs(), remark);

@@ -63,10 +63,9 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
                 say(leader ? "Old metadata" : "Old assignment"),
                 leader ? say("leader of %s: %s", stale.id(), stale.believed()) : stale.believed(),
                 say(
-                        "now %s · outdated for %s%s",
-                        stale.truth(),
-                        NumberFormats.duration(stale.forMs(nowMs)),
-                        others == 0 ? "" : say(" · and %s more", others)),
+                                "now %s · outdated for %s",
+                                stale.truth(), NumberFormats.duration(stale.forMs(nowMs)))
+                        + (others == 0 ? "" : " · " + say("and %s more", others)),
                 Severity.WARNING);
     }
 

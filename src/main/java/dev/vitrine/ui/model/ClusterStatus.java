@@ -42,7 +42,7 @@ public record ClusterStatus(
                     "The controller chooses the leader of each partition. Each new controller"
                             + " starts a new epoch.");
 
-    private static final String BEGAN = english(" Click to see when it began.");
+    private static final String BEGAN = english("Click to see when it began.");
 
     /// Groups in a tooltip, beside the first.
     private static final int GROUPS_NAMED_MAX = 10;
@@ -69,7 +69,7 @@ public record ClusterStatus(
         }
 
         private static Trouble of(long count, String text, String inShort, String meaning) {
-            return count == 0 ? NONE : new Trouble(text, count + inShort, meaning);
+            return count == 0 ? NONE : new Trouble(text, say(inShort, count), meaning);
         }
 
         private Trouble and(Trouble other) {
@@ -91,7 +91,11 @@ public record ClusterStatus(
                     .filter(_ -> !text.isEmpty())
                     .map(is ->
                             new Trouble(
-                                    text, inShort, meaning + say(BEGAN), is.fromMs(), is.about()))
+                                    text,
+                                    inShort,
+                                    meaning + " " + say(BEGAN),
+                                    is.fromMs(),
+                                    is.about()))
                     .orElse(this);
         }
 
@@ -115,6 +119,7 @@ public record ClusterStatus(
                                             .map(each -> IncidentText.of(each) + "\n")
                                             .collect(Collectors.joining()))
                             + meaning
+                            + " "
                             + say(BEGAN),
                     first.fromMs(),
                     first.about());
@@ -135,14 +140,14 @@ public record ClusterStatus(
                 Trouble.of(
                         violated,
                         say("%s {check|checks} violated", NumberFormats.grouped(violated)),
-                        say(" violated"),
+                        english("%s violated"),
                         say("An invariant was violated. Click for details.")),
                 Trouble.of(
                                 counts.brokersDown(),
                                 say(
                                         "%s of %s brokers down",
                                         counts.brokersDown(), counts.brokers()),
-                                say(" down"),
+                                english("%s down"),
                                 say(
                                         "They are not running, or the controller receives no"
                                                 + " heartbeats from them."))
@@ -150,7 +155,7 @@ public record ClusterStatus(
                 Trouble.of(
                                 counts.underReplicated(),
                                 say("%s under-replicated", counts.underReplicated()),
-                                say(" under-repl."),
+                                english("%s under-repl."),
                                 say(
                                         "Partitions with a replica that is not in sync with its"
                                                 + " leader."))
@@ -183,7 +188,7 @@ public record ClusterStatus(
         return Trouble.of(
                         partitions,
                         say("%s leaderless", partitions),
-                        say(" leaderless"),
+                        english("%s leaderless"),
                         say(
                                 "Nobody can write to these partitions or read them until they have"
                                         + " a leader."))
@@ -216,7 +221,7 @@ public record ClusterStatus(
         return Trouble.of(
                 topics.size(),
                 say("%s {topic|topics} missing", NumberFormats.grouped(topics.size())),
-                say(" missing"),
+                english("%s missing"),
                 topics.entrySet().stream()
                         .map(topic ->
                                 say(

@@ -136,13 +136,15 @@ public record ConfigWarnings(Snapshot snapshot, Map<String, String> brokerSettin
                     new Finding(
                             "acks=1",
                             say(
-                                    "An acknowledged record is lost if the leader fails before its"
-                                            + " followers have copied the record%s",
-                                    asks
-                                            ? say(
-                                                    ". The topic's %s applies only to acks=all.",
-                                                    MIN_IN_SYNC)
-                                            : ".")));
+                                            "An acknowledged record is lost if the leader fails"
+                                                + " before its followers have copied the record.")
+                                    + (asks
+                                            ? " "
+                                                    + say(
+                                                            "The topic's %s applies only to"
+                                                                    + " acks=all.",
+                                                            MIN_IN_SYNC)
+                                            : "")));
         } else if (client.settings().getOrDefault("idempotence", "on").equals("off")) {
             findings.add(
                     new Finding(

@@ -49,7 +49,7 @@ public record FaultLabel(String id, String badge, String shortBadge, Detail deta
                 String duration = Fault.Skew.duration(ms).toString();
                 yield new FaultLabel(
                         "clock-",
-                        say("CLOCK %s%s", ms > 0 ? "+" : "−", duration),
+                        say("CLOCK %s", (ms > 0 ? "+" : "−") + duration),
                         say("CLOCK"),
                         row(say("Clock"), duration, say(ms > 0 ? "ahead" : "behind")));
             }

@@ -36,7 +36,7 @@ public final class LagText {
     /// `lag 12`, `lag –, no offset committed yet`
     public static String line(List<Lag> lags) {
         String missing = missing(lags);
-        return say("lag %s%s", total(lags), missing.isEmpty() ? "" : ", " + missing);
+        return say("lag %s", total(lags)) + (missing.isEmpty() ? "" : ", " + missing);
     }
 
     /// A partition's lag, or an offset: `12`, `–`.

@@ -88,11 +88,8 @@ record PartitionInspector(
         if (change != null && change.epoch() == view.leaderEpoch()) {
             String was = change.was() < 0 ? say("none") : Integer.toString(change.was());
             more =
-                    say(
-                            "%sepoch %s → %s",
-                            change.was() == view.leader() ? "" : say("was %s, ", was),
-                            change.wasEpoch(),
-                            change.epoch());
+                    (change.was() == view.leader() ? "" : say("was %s", was) + ", ")
+                            + say("epoch %s → %s", change.wasEpoch(), change.epoch());
         }
         return view.isOffline()
                 ? new Detail(say("Leader"), say("none"), more, Severity.BAD)

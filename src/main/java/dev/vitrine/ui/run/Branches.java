@@ -106,18 +106,21 @@ public final class Branches {
         String from =
                 origin == null
                         ? ""
-                        : say(
-                                ", forked from run %s at %s",
-                                origin.branch().number(), origin.clock());
+                        : ", "
+                                + say(
+                                        "forked from run %s at %s",
+                                        origin.branch().number(), origin.clock());
         Recording recording = branch.recording();
         String until =
                 branch == running()
                         ? ""
-                        : say(
-                                ", ended at %s",
-                                NumberFormats.minutes(recording.lastMs() - recording.firstMs(), 0));
+                        : ", "
+                                + say(
+                                        "ended at %s",
+                                        NumberFormats.minutes(
+                                                recording.lastMs() - recording.firstMs(), 0));
         return new Run(
-                branch.number(), say("Run %s%s%s", branch.number(), from, until), branch == shown);
+                branch.number(), say("Run %s", branch.number()) + from + until, branch == shown);
     }
 
     public List<Run> runs() {

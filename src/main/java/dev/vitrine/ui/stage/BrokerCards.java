@@ -279,7 +279,8 @@ final class BrokerCards {
             return "";
         }
         long led = internal.stream().filter(each -> each.leader() == node.id()).count();
-        return counts(internal) + (led == 0 ? "" : say(" · leads %s", NumberFormats.grouped(led)));
+        return counts(internal)
+                + (led == 0 ? "" : " · " + say("leads %s", NumberFormats.grouped(led)));
     }
 
     /// `__consumer_offsets ×3, __transaction_state ×2`

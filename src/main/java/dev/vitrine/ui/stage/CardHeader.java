@@ -290,7 +290,7 @@ final class CardHeader {
             String state = word(node.state());
             return state == null ? null : say(state);
         }
-        String age = say(" %s ago", NumberFormats.duration(content.nowMs() - node.sinceMs()));
+        String age = " " + say("%s ago", NumberFormats.duration(content.nowMs() - node.sinceMs()));
         String state = NodeStateText.capitals(node.state());
         return switch (node.state()) {
             case RUNNING -> null;
@@ -420,10 +420,13 @@ final class CardHeader {
             buttons.add(
                     new Button(Verb.KILL, Shape.Glyph.CROSS, say("Kill %s, as in a crash", what)));
         } else {
-            String data =
-                    say(node.faults().wiped() ? " with an empty disk" : " with the same data");
-            buttons.add(
-                    new Button(Verb.RESTART, Shape.Glyph.RESTART, say("Restart %s%s", what, data)));
+            String tip =
+                    say(
+                            node.faults().wiped()
+                                    ? "Restart %s with an empty disk"
+                                    : "Restart %s with the same data",
+                            what);
+            buttons.add(new Button(Verb.RESTART, Shape.Glyph.RESTART, tip));
         }
         if (options().isLesson()) {
             return buttons;

@@ -455,7 +455,7 @@ record HeldFrames(
                             .map(FrameText::line)
                             .collect(Collectors.joining("\n"));
             int more = frames.size() - LISTED_MAX;
-            return first + (more > 0 ? say("\nand %s more", more) : "");
+            return first + (more > 0 ? "\n" + say("and %s more", more) : "");
         }
 
         /// Frames without a wire, counted at a card.

@@ -135,13 +135,10 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
                         DrawnElement.Role.MESSAGE,
                         message.api(),
                         message.outcome().name(),
-                        say(
-                                "%s from %s to broker %s%s\n%s",
-                                message.api(),
-                                message.from(),
-                                message.to(),
-                                message.subject().isEmpty() ? "" : "\n" + message.subject(),
-                                outcome),
+                        say("%s from %s to broker %s", message.api(), message.from(), message.to())
+                                + (message.subject().isEmpty() ? "" : "\n" + message.subject())
+                                + "\n"
+                                + outcome,
                         new Box(x - HALO, y - HALO, 2 * HALO, 2 * HALO),
                         new Subject.OfMessage(message.seq())));
     }

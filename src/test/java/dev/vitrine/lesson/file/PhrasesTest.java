@@ -106,6 +106,8 @@ final class PhrasesTest {
         assertThat(old.say("%s {member|members}", 1)).isEqualTo("1 Mitglied");
         assertThat(old.say("%s {member|members}", 2)).isEqualTo("2 Mitglieder");
         assertThat(old.say("{1$order|orders}", 2)).isEqualTo("Bestellungen");
+        assertThat(old.say("%s is killed", "x")).isEqualTo("x stürzt ab");
+        assertThat(old.say("rack %s", "a")).isEqualTo("Rack a");
         assertThat(old.say("Close")).isEqualTo("Close");
     }
 }

@@ -231,11 +231,10 @@ record Chart(String id, String title, String unit, String more, List<Series> ser
         Second last = column.getLast();
         long ago = axis.toMs - last.startMs() - last.millis();
         StringBuilder tip = new StringBuilder(title);
-        tip.append("\n").append(NumberFormats.duration(ago)).append(say(" ago"));
+        tip.append("\n").append(say("%s ago", NumberFormats.duration(ago)));
         if (column.size() > 1) {
-            tip.append(say(", maximum over "))
-                    .append(column.size() * last.millis() / 1_000)
-                    .append(" s");
+            tip.append(", ")
+                    .append(say("maximum over %s s", column.size() * last.millis() / 1_000));
         }
         for (Series each : series) {
             double value = column.stream().mapToDouble(each.value).max().orElse(-1);

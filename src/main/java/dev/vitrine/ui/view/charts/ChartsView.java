@@ -377,10 +377,9 @@ public final class ChartsView implements View {
                         ? ""
                         : say(
                                 groups.size() == SnapshotLimits.CHARTED_GROUPS_MAX
-                                        ? "at least %s%s"
-                                        : "%s%s",
-                                more,
-                                say(" more {1$group|groups}", more));
+                                        ? "at least %s more {group|groups}"
+                                        : "%s more {group|groups}",
+                                more);
         return new Chart(
                 "lag",
                 say("Consumer lag, records"),

@@ -90,9 +90,11 @@ final class MetricCells {
                 + say(metric.says())
                 + (cause == null
                         ? ""
-                        : say(
-                                "\nLast changed by: %s, %s ago. Click to see why.",
-                                cause.text(),
-                                NumberFormats.duration(canvas.input.nowMs() - cause.atMs())));
+                        : "\n"
+                                + say(
+                                        "Last changed by: %s, %s ago. Click to see why.",
+                                        cause.text(),
+                                        NumberFormats.duration(
+                                                canvas.input.nowMs() - cause.atMs())));
     }
 }

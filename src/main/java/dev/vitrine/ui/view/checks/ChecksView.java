@@ -137,8 +137,8 @@ public final class ChecksView implements View {
             return say("nothing to check yet");
         }
         String since = NumberFormats.duration(canvas.input.nowMs() - result.sinceMs());
-        String unseen = result.exempted() == 0 ? "" : say(", %s skipped", result.exempted());
-        String checked = say("checked %s%s", TextCanvas.times(result.checked()), unseen);
+        String unseen = result.exempted() == 0 ? "" : ", " + say("%s skipped", result.exempted());
+        String checked = say("checked %s", TextCanvas.times(result.checked())) + unseen;
         return result.holds()
                 ? say("%s in %s", checked, since)
                 : say("violated %s, %s", TextCanvas.times(result.violations()), checked);

@@ -127,8 +127,12 @@ final class GroupGantt {
                             null,
                             0,
                             Shape.Dash.SOLID));
-            String word = say(group.protocol() == GroupProtocol.CLASSIC ? "generation " : "epoch ");
-            String text = word + rebalance.generation();
+            String text =
+                    say(
+                            group.protocol() == GroupProtocol.CLASSIC
+                                    ? "generation %s"
+                                    : "epoch %s",
+                            rebalance.generation());
             double textWidth = drawing.width(text, TextStyle.SMALL);
             double left = Math.max(free, Math.min(x, axis.right() - textWidth));
             double y = box.y() + 21;
@@ -209,25 +213,23 @@ final class GroupGantt {
                             : "generation %s",
                     member.epoch());
         }
-        return say(
-                "epoch %s%s",
-                member.epoch(),
-                member.epoch() == group.generation() ? "" : " → " + group.generation());
+        return say("epoch %s", member.epoch())
+                + (member.epoch() == group.generation() ? "" : " → " + group.generation());
     }
 
     private String tip(MemberPast member, List<Hold> open) {
         StringBuilder tip = new StringBuilder(member.name());
         if (!member.instanceId().isEmpty()) {
-            tip.append(say(", static member ")).append(member.instanceId());
+            tip.append(", " + say("static member %s", member.instanceId()));
         }
         if (!member.isHere()) {
-            tip.append(say(": left ")).append(ago(member.leftMs()));
+            tip.append(": ").append(say("left %s", ago(member.leftMs())));
             if (!member.why().isEmpty()) {
                 tip.append(", ").append(say(member.why()));
             }
             return tip.toString();
         }
-        tip.append(say(": owns ")).append(text(open, Ownership.OWNED));
+        tip.append(": " + say("owns %s", text(open, Ownership.OWNED)));
         for (Ownership other : List.of(Ownership.REVOKING, Ownership.PAUSED)) {
             if (open.stream().anyMatch(hold -> hold.ownership() == other)) {
                 tip.append("; ")
@@ -237,10 +239,10 @@ final class GroupGantt {
             }
         }
         if (group.protocol() == GroupProtocol.CONSUMER) {
-            tip.append(say("; target ")).append(text(member.target()));
+            tip.append("; " + say("target %s", text(member.target())));
         }
         if (member.joinedMs() != GroupHistory.NEVER) {
-            tip.append(say("; joined ")).append(ago(member.joinedMs()));
+            tip.append("; " + say("joined %s", ago(member.joinedMs())));
         }
         return tip.toString();
     }

@@ -183,12 +183,12 @@ final class GroupLags {
                         series.id().toString(),
                         number,
                         say(
-                                "%s: group %s%s",
+                                now == Lag.UNKNOWN
+                                        ? "%s: group %s has committed no offset yet"
+                                        : "%s: group %s is %s {record|records} behind",
                                 series.id(),
                                 group.name(),
-                                now == Lag.UNKNOWN
-                                        ? say(" has committed no offset yet")
-                                        : say(" is %s records behind", number)),
+                                number),
                         new Box(box.x(), y, box.width(), ROW),
                         new Subject.OfPartition(series.id().topic(), series.id().partition())));
     }

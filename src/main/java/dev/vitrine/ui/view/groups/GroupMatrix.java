@@ -136,10 +136,12 @@ final class GroupMatrix {
                         member.name(),
                         gets.isEmpty() ? has.isEmpty() ? "IDLE" : "OWNS" : "WAITS",
                         say(
-                                "%s owns %s%s",
-                                member.name(),
-                                has.isEmpty() ? say("nothing") : String.join(" ", has),
-                                gets.isEmpty() ? "" : say("; will get %s", String.join(" ", gets))),
+                                        "%s owns %s",
+                                        member.name(),
+                                        has.isEmpty() ? say("nothing") : String.join(" ", has))
+                                + (gets.isEmpty()
+                                        ? ""
+                                        : "; " + say("will get %s", String.join(" ", gets))),
                         new Box(box.x(), y, box.width(), ROW),
                         new Subject.OfMember(group.name(), member.memberId())));
     }

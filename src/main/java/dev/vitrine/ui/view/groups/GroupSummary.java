@@ -211,7 +211,7 @@ final class GroupSummary {
         String what = say("without an owner, added up over all partitions");
         if (!past.rebalances().isEmpty()) {
             Rebalance last = past.rebalances().getLast();
-            what += say("; %s s in the last rebalance", seconds(past.unownedMs(last, nowMs)));
+            what += "; " + say("%s s in the last rebalance", seconds(past.unownedMs(last, nowMs)));
         }
         double x = box.x();
         double end = drawing.label(x, y, number, TextStyle.NAME, Ink.TEXT, GROUND);

@@ -169,11 +169,11 @@ final class OwnershipBars {
                         hold.id().toString(),
                         hold.ownership().name(),
                         say(
-                                "%s: %s for %s%s",
-                                hold.id(),
-                                who,
-                                NumberFormats.duration(hold.lengthMs(axis.nowMs())),
-                                before(hold)),
+                                        "%s: %s for %s",
+                                        hold.id(),
+                                        who,
+                                        NumberFormats.duration(hold.lengthMs(axis.nowMs())))
+                                + before(hold),
                         lane,
                         new Subject.OfPartition(hold.id().topic(), hold.id().partition())));
     }
@@ -185,10 +185,14 @@ final class OwnershipBars {
             return "";
         }
         Integer row = rows.rowOf().get(hold.memberId());
-        String who = row == null ? "" : say(" by %s", rows.rows().get(row).last().name());
-        return say(
-                "; before that, %s%s for %s",
-                word(hold.ownership()), who, NumberFormats.duration(hold.lengthMs(axis.nowMs())));
+        String state = word(hold.ownership());
+        String time = NumberFormats.duration(hold.lengthMs(axis.nowMs()));
+        return "; "
+                + (row == null
+                        ? say("before that, %s for %s", state, time)
+                        : say(
+                                "before that, %s by %s for %s",
+                                state, rows.rows().get(row).last().name(), time));
     }
 
     private void ribbon(int row, double y, Tint tint) {

@@ -57,15 +57,21 @@ final class LedgerDrawing {
 
     static String equation(ProducerReport report) {
         Produced totals = report.totals();
-        return say(
-                "sent %s = acknowledged %s%s + failed %s + pending %s",
-                NumberFormats.grouped(totals.sent()),
-                NumberFormats.grouped(totals.acknowledged() - report.unconfirmed()),
-                report.unconfirmed() == 0
+        return say("sent %s", NumberFormats.grouped(totals.sent()))
+                + " = "
+                + say(
+                        "acknowledged %s",
+                        NumberFormats.grouped(totals.acknowledged() - report.unconfirmed()))
+                + (report.unconfirmed() == 0
                         ? ""
-                        : say(" + unconfirmed %s", NumberFormats.grouped(report.unconfirmed())),
-                NumberFormats.grouped(totals.failed()),
-                NumberFormats.grouped(totals.pending()));
+                        : " + "
+                                + say(
+                                        "unconfirmed %s",
+                                        NumberFormats.grouped(report.unconfirmed())))
+                + " + "
+                + say("failed %s", NumberFormats.grouped(totals.failed()))
+                + " + "
+                + say("pending %s", NumberFormats.grouped(totals.pending()));
     }
 
     /// @return where it ends
@@ -309,8 +315,11 @@ final class LedgerDrawing {
                                 + "-"
                                 + fate.partition()
                                 + (fate.offset() < 0
-                                        ? say(", offset unknown: acks=0")
-                                        : say(", offset %s", NumberFormats.grouped(fate.offset())));
+                                        ? ", " + say("offset unknown: acks=0")
+                                        : ", "
+                                                + say(
+                                                        "offset %s",
+                                                        NumberFormats.grouped(fate.offset())));
         return fate.id() + ": " + RecordFateText.inShort(fate) + where;
     }
 

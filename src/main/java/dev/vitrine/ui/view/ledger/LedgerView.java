@@ -95,7 +95,7 @@ public final class LedgerView implements View {
     public String describe(Snapshot snapshot) {
         return port.report().producers().stream()
                 .map(each -> each.producer() + ": " + LedgerDrawing.equation(each))
-                .collect(Collectors.joining("; ", say("The ledger. "), ""));
+                .collect(Collectors.joining("; ", say("The ledger.") + " ", ""));
     }
 
     // ---- marks ---------------------------------------------------------------------------------

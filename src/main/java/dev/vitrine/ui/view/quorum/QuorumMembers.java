@@ -71,7 +71,7 @@ final class QuorumMembers {
         canvas.text(x, y, NAME, name, TextStyle.STRONG, member.up() ? Ink.TEXT : Ink.MUTED);
         String said = name;
         if (fenced) {
-            said += say(" fenced");
+            said = say("%s fenced", name);
             canvas.drawing.add(
                     new Shape.Icon(
                             Shape.Glyph.LOCK,
@@ -165,13 +165,13 @@ final class QuorumMembers {
         String applied =
                 member.voter() || member.appliedOffset() < 0
                         ? ""
-                        : say(", applied %s", NumberFormats.grouped(member.appliedOffset()));
+                        : ", " + say("applied %s", NumberFormats.grouped(member.appliedOffset()));
         return say(
-                "end %s hw %s%s%s",
-                NumberFormats.grouped(member.logEndOffset()),
-                NumberFormats.grouped(Math.max(0, member.highWatermark())),
-                applied,
-                behind > 0 ? say(", %s behind", NumberFormats.grouped(behind)) : "");
+                        "end %s hw %s",
+                        NumberFormats.grouped(member.logEndOffset()),
+                        NumberFormats.grouped(Math.max(0, member.highWatermark())))
+                + applied
+                + (behind > 0 ? ", " + say("%s behind", NumberFormats.grouped(behind)) : "");
     }
 
     private static String brief(Member member, long end) {
@@ -179,33 +179,39 @@ final class QuorumMembers {
             return "";
         }
         long behind = end - member.logEndOffset();
-        return say(
-                "end %s%s",
-                NumberFormats.grouped(member.logEndOffset()),
-                behind > 0 ? " −" + NumberFormats.grouped(behind) : "");
+        return say("end %s", NumberFormats.grouped(member.logEndOffset()))
+                + (behind > 0 ? " −" + NumberFormats.grouped(behind) : "");
     }
 
     private static String tip(
             String name, Member member, QuorumStatus quorum, long end, boolean fenced) {
         StringBuilder tip = new StringBuilder(name);
         tip.append(
-                member.up() ? ": " + member.role().name().toLowerCase(Locale.ROOT) : say(": down"));
-        tip.append(say(", epoch ")).append(member.epoch());
+                member.up()
+                        ? ": " + member.role().name().toLowerCase(Locale.ROOT)
+                        : ": " + say("down"));
+        tip.append(", ").append(say("epoch %s", member.epoch()));
         if (!member.why().isEmpty()) {
-            tip.append(say("\nBecause ")).append(say(member.why()));
+            tip.append("\n" + say("Because %s", say(member.why())));
         }
         if (fenced) {
-            tip.append(say("\nFenced: it cannot lead partitions"));
+            tip.append("\n" + say("Fenced: it cannot lead partitions"));
         }
         if (member.logEndOffset() < 0) {
-            return tip.append(say("\nIts log end is not known yet")).toString();
+            return tip.append("\n" + say("Its log end is not known yet")).toString();
         }
-        tip.append(say("\nMetadata log end ")).append(NumberFormats.grouped(member.logEndOffset()));
-        tip.append(say(", high watermark "))
-                .append(NumberFormats.grouped(Math.max(0, member.highWatermark())));
+        tip.append("\n" + say("Metadata log end %s", NumberFormats.grouped(member.logEndOffset())));
+        tip.append(
+                ", "
+                        + say(
+                                "high watermark %s",
+                                NumberFormats.grouped(Math.max(0, member.highWatermark()))));
         if (member.appliedOffset() >= 0) {
-            tip.append(say(", applied up to offset "))
-                    .append(NumberFormats.grouped(member.appliedOffset()));
+            tip.append(
+                    ", "
+                            + say(
+                                    "applied up to offset %s",
+                                    NumberFormats.grouped(member.appliedOffset())));
         }
         long behind = end - member.logEndOffset();
         tip.append("\n")
@@ -216,10 +222,12 @@ final class QuorumMembers {
         if (member.node() != quorum.leader()) {
             tip.append(
                     member.leaderKnows() < 0
-                            ? say("\nIt has not fetched from the leader in this epoch")
-                            : say(
-                                    "\nThe leader knows that it has all records before offset %s",
-                                    NumberFormats.grouped(member.leaderKnows())));
+                            ? "\n" + say("It has not fetched from the leader in this epoch")
+                            : "\n"
+                                    + say(
+                                            "The leader knows that it has all records before offset"
+                                                    + " %s",
+                                            NumberFormats.grouped(member.leaderKnows())));
         }
         return tip.toString();
     }

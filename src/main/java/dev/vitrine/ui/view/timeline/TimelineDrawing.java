@@ -216,7 +216,7 @@ final class TimelineDrawing {
                     .append(say(line.message()));
         }
         if (lines.size() > TIP_LINES_MAX) {
-            tip.append(say("\nand ")).append(lines.size() - TIP_LINES_MAX).append(say(" more"));
+            tip.append('\n').append(say("and %s more", lines.size() - TIP_LINES_MAX));
         }
         element(
                 "mark-" + lines.getFirst().seq(),

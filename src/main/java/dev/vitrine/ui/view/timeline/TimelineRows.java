@@ -38,8 +38,8 @@ final class TimelineRows {
 
     TimelineRows(Snapshot snapshot, TimeAxis axis) {
         for (NodeView node : snapshot.nodes()) {
-            String word = say(node.broker() ? "Broker " : "Controller ");
-            put(Kind.NODE, "" + node.id(), word + node.id(), new Subject.OfNode(node.id()));
+            String name = say(node.broker() ? "Broker %d" : "Controller %d", node.id());
+            put(Kind.NODE, "" + node.id(), name, new Subject.OfNode(node.id()));
         }
         int clients = 0;
         for (ClientView client : snapshot.clients()) {

@@ -233,7 +233,7 @@ final class TransactionRow {
             tip += "\n" + text(step.partitions());
         }
         if (!step.why().equals(Reason.NONE)) {
-            tip += say("\nBecause ") + say(ReasonText.message(step.why()));
+            tip += "\n" + say("Because %s", ReasonText.message(step.why()));
         }
         return tip;
     }

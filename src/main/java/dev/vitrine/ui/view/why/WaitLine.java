@@ -1,5 +1,6 @@
 package dev.vitrine.ui.view.why;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.cause.CauseChain;
@@ -35,7 +36,7 @@ record WaitLine(
     /// Empty for something that cannot wait.
     static List<WaitLine> of(Snapshot snapshot, Subject subject) {
         Lines lines = new Lines(snapshot, new ArrayList<>(), new HashSet<>());
-        new Waits(snapshot).of(subject).forEach(each -> lines.add(each, -1, ""));
+        new Waits(snapshot).of(subject).forEach(each -> lines.add(each, -1, "%s"));
         if (lines.all.size() <= LINES_MAX) {
             return List.copyOf(lines.all);
         }
@@ -47,10 +48,10 @@ record WaitLine(
 
     /// @param explained the states whose causes stand above
     private record Lines(Snapshot snapshot, List<WaitLine> all, Set<Wait> explained) {
-        void add(Wait wait, int effect, String prefix) {
+        void add(Wait wait, int effect, String template) {
             switch (wait) {
-                case Wait.State state -> addState(state, effect, prefix);
-                case Wait.Change(ClusterChange change) -> addChain(change, effect, prefix);
+                case Wait.State state -> addState(state, effect, template);
+                case Wait.Change(ClusterChange change) -> addChain(change, effect, template);
             }
         }
 
@@ -58,7 +59,7 @@ record WaitLine(
             return effect < 0 ? 0 : all.get(effect).depth + 1;
         }
 
-        private void addState(Wait.State state, int effect, String prefix) {
+        private void addState(Wait.State state, int effect, String template) {
             boolean isNew = explained.add(state) || state.causes().isEmpty();
             int place = all.size();
             all.add(
@@ -66,17 +67,20 @@ record WaitLine(
                             depthBelow(effect),
                             effect,
                             say("now"),
-                            prefix + state.text(),
+                            say(template, state.text()),
                             isNew ? "" : say("This cause is explained above."),
                             state.setting(),
                             state.about(),
                             false));
             for (int i = 0; isNew && i < state.causes().size(); i++) {
-                add(state.causes().get(i), place, say(i == 0 ? "because " : "and because "));
+                add(
+                        state.causes().get(i),
+                        place,
+                        english(i == 0 ? "because %s" : "and because %s"));
             }
         }
 
-        private void addChain(ClusterChange first, int effect, String prefix) {
+        private void addChain(ClusterChange first, int effect, String template) {
             int above = effect;
             for (ClusterChange link :
                     CauseChain.of(snapshot.diagnostics().changes(), first).links()) {
@@ -85,8 +89,7 @@ record WaitLine(
                                 depthBelow(above),
                                 above,
                                 say("%s ago", TextCanvas.brief(snapshot.atMs() - link.atMs())),
-                                (above == effect ? prefix : say("because "))
-                                        + Texts.say(link.message()),
+                                say(above == effect ? template : "because %s", link.message()),
                                 Texts.say(link.because()),
                                 link.setting(),
                                 link.about(),

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.view.why;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.cause.CauseChain;
@@ -94,11 +95,12 @@ public final class WhyView implements View {
             words.append('\n').append(each.text());
         }
         for (Chain each : now == null ? List.<Chain>of() : chains(now)) {
-            String before =
-                    each.first.isEmpty() ? (waits.isEmpty() ? " " : "\n") : say(" And because ");
+            String template = each.of < 0 ? "%s" : english("And because %s");
             for (ClusterChange link : each.links) {
-                words.append(before).append(sentence(link)).append('.');
-                before = say(" Because ");
+                boolean isFirst = each.of < 0 && link.equals(each.links.getFirst());
+                words.append(isFirst && !waits.isEmpty() ? '\n' : ' ');
+                words.append(say(template, sentence(link))).append('.');
+                template = english("Because %s");
             }
             words.append(' ').append(ending(each.end));
         }
@@ -106,15 +108,16 @@ public final class WhyView implements View {
     }
 
     /// @param of the row of its effect; -1 for the main chain
-    /// @param first the words before its first link
+    /// @param first the template for its first link
     private record Chain(int of, String first, List<ClusterChange> links, CauseChain.End end) {}
 
     /// The main chain, then the others.
     private static List<Chain> chains(CauseChain why) {
         List<Chain> chains = new ArrayList<>();
-        chains.add(new Chain(-1, "", why.links(), why.end()));
+        chains.add(new Chain(-1, "%s", why.links(), why.end()));
         for (CauseChain.Other other : why.others()) {
-            chains.add(new Chain(other.of(), say("and because "), other.links(), other.end()));
+            chains.add(
+                    new Chain(other.of(), english("and because %s"), other.links(), other.end()));
         }
         return chains;
     }
@@ -363,7 +366,7 @@ public final class WhyView implements View {
                 new Shape.Dot(x + SPINE / 2, y, DOT, Tint.of(ink), TextCanvas.GROUND, DOT + 3));
         String time = time(why, link);
         canvas.text(x + SPINE + 6, y, TIME - 8, time, TextStyle.SMALL, Ink.MUTED);
-        String words = (index == 0 ? of.first : say("because ")) + Texts.say(link.message());
+        String words = say(index == 0 ? of.first : "because %s", link.message());
         TextStyle style = row == 0 ? TextStyle.STRONG : TextStyle.BODY;
         words(
                 canvas,

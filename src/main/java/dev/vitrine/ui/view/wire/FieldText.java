@@ -57,12 +57,13 @@ final class FieldText {
                         : field.bytes() == 1
                                 ? say("byte %s", field.from())
                                 : say("bytes %s to %s", field.from(), field.to() - 1);
-        return say(
-                field.unpacked() ? "%s%s%s\n%s, %s, decompressed for display" : "%s%s%s\n%s, %s",
-                field.name(),
-                value.isEmpty() ? "" : ": " + value,
-                note.isEmpty() ? "" : " (" + note + ")",
-                field.type(),
-                where);
+        return field.name()
+                + (value.isEmpty() ? "" : ": " + value)
+                + (note.isEmpty() ? "" : " (" + note + ")")
+                + "\n"
+                + field.type()
+                + ", "
+                + where
+                + (field.unpacked() ? ", " + say("decompressed for display") : "");
     }
 }

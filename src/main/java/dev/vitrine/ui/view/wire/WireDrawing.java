@@ -96,14 +96,14 @@ public final class WireDrawing {
     /// `Produce v12 from checkout to broker 2, …`
     public static String text(Message message) {
         return say(
-                "%s v%s from %s to broker %s, correlation id %s, %s%s",
-                message.api(),
-                message.version(),
-                from(message),
-                message.to(),
-                message.correlationId(),
-                outcome(message),
-                message.subject().isEmpty() ? "" : say(", about %s", message.subject()));
+                        "%s v%s from %s to broker %s, correlation id %s, %s",
+                        message.api(),
+                        message.version(),
+                        from(message),
+                        message.to(),
+                        message.correlationId(),
+                        outcome(message))
+                + (message.subject().isEmpty() ? "" : ", " + say("about %s", message.subject()));
     }
 
     private static String from(Message message) {
