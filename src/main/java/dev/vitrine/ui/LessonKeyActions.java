@@ -6,7 +6,7 @@ import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.lesson.LessonSidebar;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
 
 /// Runs what keys request of a lesson, in both layouts. All methods are for the JavaFX thread.
 record LessonKeyActions(
@@ -46,7 +46,7 @@ record LessonKeyActions(
 
     @Override
     public boolean answer(int place) {
-        Question asked = model.questionProperty().get();
+        ShownQuestion asked = model.questionProperty().get();
         if (asked == null || !asked.waits()) {
             return false;
         }

@@ -7,8 +7,8 @@ import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Choice;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import javafx.scene.Parent;
 
@@ -55,7 +55,7 @@ final class CannedWindow {
                 List.of("Another broker leads orders-1.", "Nothing acknowledged is lost."));
         lesson.questionProperty()
                 .set(
-                        Question.of(
+                        ShownQuestion.of(
                                         "Who becomes the leader?",
                                         List.of(
                                                 new Choice("Broker 1", 1, new Subject.OfNode(1)),

@@ -6,7 +6,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.geometry.Rectangle2D;
 import javafx.scene.control.Label;
@@ -69,7 +69,7 @@ final class LectureJourneyTest {
     }
 
     private boolean waits() {
-        Question asked = lesson.questionProperty().get();
+        ShownQuestion asked = lesson.questionProperty().get();
         return lesson.promptProperty().get() != Prompt.NONE || (asked != null && asked.waits());
     }
 

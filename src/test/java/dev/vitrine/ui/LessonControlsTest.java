@@ -10,9 +10,9 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Ending;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import javafx.scene.control.Labeled;
 
@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 final class LessonControlsTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
-    private static final Question NUMBER = Question.of("How many?", List.of());
-    private static final Question CHOICE =
-            Question.of(
+    private static final ShownQuestion NUMBER = ShownQuestion.of("How many?", List.of());
+    private static final ShownQuestion CHOICE =
+            ShownQuestion.of(
                     "Which one?",
                     List.of(
                             new Choice("read_committed", 0, null),
@@ -48,7 +48,7 @@ final class LessonControlsTest {
         return LESSONS.read(LESSONS.find(id).orElseThrow());
     }
 
-    private static void ask(LessonModel model, int step, Question question) {
+    private static void ask(LessonModel model, int step, ShownQuestion question) {
         model.enterChapter(0);
         model.enterStep("", List.of());
         model.stepProperty().set(step);
@@ -56,7 +56,7 @@ final class LessonControlsTest {
     }
 
     private static List<Long> votes(LessonModel model) {
-        Question asked = Objects.requireNonNull(model.questionProperty().get());
+        ShownQuestion asked = Objects.requireNonNull(model.questionProperty().get());
         return Objects.requireNonNull(asked.votes()).cast();
     }
 

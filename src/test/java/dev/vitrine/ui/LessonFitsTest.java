@@ -15,8 +15,9 @@ import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -250,14 +251,14 @@ final class LessonFitsTest {
             Step step, String where, double width, double height, List<String> found) {
         LessonModel model = window.lesson();
         model.choose(0);
-        LessonModel.Question voted = model.questionProperty().get();
+        ShownQuestion voted = model.questionProperty().get();
         model.questionProperty().set(voted.endVote().reveal(0, "the first one"));
         model.explanationProperty().set(step.explanation());
         find(where, width, height, found);
         model.explanationProperty().set("");
     }
 
-    private static LessonModel.Question question(Question question) {
+    private static ShownQuestion question(Question question) {
         List<Choice> choices =
                 switch (question) {
                     case Question.OfChoice of ->
@@ -270,7 +271,7 @@ final class LessonFitsTest {
                                     .toList();
                     case Question.OfNumber _ -> List.of();
                 };
-        return LessonModel.Question.of(question.text(), choices);
+        return ShownQuestion.of(question.text(), choices);
     }
 
     private static void find(String where, double width, double height, List<String> found) {

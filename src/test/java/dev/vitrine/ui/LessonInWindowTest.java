@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
-import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.model.LessonModel.Verdict;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import javafx.scene.Parent;
 import javafx.scene.control.Labeled;
@@ -84,7 +84,7 @@ final class LessonInWindowTest {
             if (phase != Phase.RUNNING) {
                 break;
             }
-            Question asked = Fx.on(() -> lesson.questionProperty().get());
+            ShownQuestion asked = Fx.on(() -> lesson.questionProperty().get());
             if (asked != null && asked.waits()) {
                 answer(open, asked);
             } else {
@@ -102,7 +102,7 @@ final class LessonInWindowTest {
     }
 
     private static boolean isStudentsTurn(LessonModel lesson) {
-        Question question = lesson.questionProperty().get();
+        ShownQuestion question = lesson.questionProperty().get();
         return (question != null && question.waits())
                 || lesson.promptProperty().get() != Prompt.NONE
                 || lesson.phaseProperty().get() != Phase.RUNNING;
@@ -119,7 +119,7 @@ final class LessonInWindowTest {
     }
 
     /// With a click on the stage where that is one, else with the first choice, or with 5.
-    private static void answer(OpenWindow open, Question asked) {
+    private static void answer(OpenWindow open, ShownQuestion asked) {
         if (asked.choices().isEmpty()) {
             Fx.on(() -> {
                 ((TextField) open.node("#number")).setText("5");
@@ -150,7 +150,7 @@ final class LessonInWindowTest {
         boolean waits =
                 Fx.on(() -> {
                     open.window().model().selectionProperty().set(thing);
-                    Question asked = open.window().lesson().questionProperty().get();
+                    ShownQuestion asked = open.window().lesson().questionProperty().get();
                     return asked != null && asked.waits();
                 });
         assertThat(waits).isTrue();

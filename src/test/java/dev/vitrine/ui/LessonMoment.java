@@ -11,7 +11,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.workload.ReceivedRecord;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ record LessonMoment(
         int chapter,
         int step,
         String narration,
-        @Nullable Question question,
+        @Nullable ShownQuestion question,
         String explanation,
         String turn,
         List<String> faults,

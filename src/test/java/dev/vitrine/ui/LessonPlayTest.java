@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.LessonPlay;
+import dev.vitrine.ui.course.Pacing;
 import dev.vitrine.ui.model.LessonModel;
 
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ import java.util.List;
 final class LessonPlayTest {
     private final List<String> calls = new ArrayList<>();
 
-    private final class NotedPacing implements LessonPlay.Pacing {
+    private final class NotedPacing implements Pacing {
         @Override
         public void awaitPicture() {
             calls.add("the picture catches up");

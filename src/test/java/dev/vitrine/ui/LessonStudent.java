@@ -6,7 +6,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
@@ -79,7 +79,7 @@ final class LessonStudent {
     }
 
     boolean waits() {
-        Question question = lesson.questionProperty().get();
+        ShownQuestion question = lesson.questionProperty().get();
         return (question != null && question.waits())
                 || lesson.promptProperty().get() != Prompt.NONE
                 || lesson.phaseProperty().get() != Phase.RUNNING;
@@ -90,7 +90,7 @@ final class LessonStudent {
         if (!early.isEmpty() && isPossible(early.getFirst())) {
             exploreAndDo(early.removeFirst());
         }
-        Question asked = Fx.on(() -> lesson.questionProperty().get());
+        ShownQuestion asked = Fx.on(() -> lesson.questionProperty().get());
         if (asked != null && asked.waits()) {
             press(asked.choices().isEmpty() ? KeyCode.DIGIT5 : KeyCode.DIGIT1);
             Await.until("the answer is selected", () -> lesson.selectedProperty().get() != null);
@@ -126,8 +126,8 @@ final class LessonStudent {
         Await.until("the lesson again", () -> open.window().layout().isShown());
     }
 
-    private boolean waitsFor(Question asked) {
-        Question now = lesson.questionProperty().get();
+    private boolean waitsFor(ShownQuestion asked) {
+        ShownQuestion now = lesson.questionProperty().get();
         return now != null && now.waits() && now.text().equals(asked.text());
     }
 

@@ -9,8 +9,8 @@ import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Choice;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.model.ShownQuestion.Choice;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +26,8 @@ final class ProjectorStageTest {
     private static final Path RUNS = Path.of("src/test/resources/lessons");
     private static final LessonLibrary SHIPPED =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
-    private static final Question ASKED =
-            Question.of(
+    private static final ShownQuestion ASKED =
+            ShownQuestion.of(
                     "How many orders does the busiest partition get?",
                     List.of(
                             new Choice("About 17: Kafka balances the load.", 0, null),

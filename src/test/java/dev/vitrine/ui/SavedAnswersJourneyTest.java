@@ -6,7 +6,7 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
@@ -75,7 +75,7 @@ final class SavedAnswersJourneyTest {
         Await.until(
                 "the question",
                 () -> {
-                    Question asked = lesson.questionProperty().get();
+                    ShownQuestion asked = lesson.questionProperty().get();
                     return asked != null && asked.waits();
                 });
         open.click("#answer-" + choice);

@@ -5,7 +5,7 @@ import dev.vitrine.lesson.Question.OfBroker;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.workload.ConsumerHistory;
 import dev.vitrine.workload.ReceivedRecord;
 
@@ -20,7 +20,7 @@ abstract class StepAudience implements Audience {
     final Player player;
     private ViewDirective.Resolved aim = ViewDirective.Resolved.UNCHANGED;
     private String narration = "";
-    private @Nullable Question question;
+    private @Nullable ShownQuestion question;
 
     StepAudience(Player player) {
         this.player = player;
@@ -42,7 +42,7 @@ abstract class StepAudience implements Audience {
         boolean isBroker = verdict.question() instanceof OfBroker;
         String text = isBroker ? "Broker " + verdict.right() : verdict.text();
         question =
-                Question.of(verdict.question().text(), List.of())
+                ShownQuestion.of(verdict.question().text(), List.of())
                         .answer(verdict.right())
                         .reveal(verdict.right(), text);
     }

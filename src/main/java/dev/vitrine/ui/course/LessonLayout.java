@@ -20,7 +20,7 @@ import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.LessonList;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
@@ -386,7 +386,7 @@ public final class LessonLayout {
 
     /// A click selects the answer if it is one.
     private void pick(Subject thing) {
-        Question asked = model.questionProperty().get();
+        ShownQuestion asked = model.questionProperty().get();
         if (asked != null && asked.waits()) {
             asked.answerBy(thing).ifPresent(model::choose);
         }

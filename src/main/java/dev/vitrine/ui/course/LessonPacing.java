@@ -26,7 +26,7 @@ import java.util.concurrent.TimeoutException;
 /// ```
 ///
 /// Only for the lesson view. With all panels open, the user controls the time. Thread-safe.
-final class LessonPacing implements LessonPlay.Pacing {
+final class LessonPacing implements Pacing {
     /// How long the picture may need to show what has happened, in real time.
     private static final long PICTURE_MS_MAX = 8_000;
 

@@ -13,19 +13,15 @@ import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
-import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
-import dev.vitrine.ui.model.LessonModel.Choice;
-import dev.vitrine.ui.model.LessonModel.Ending;
-import dev.vitrine.ui.model.LessonModel.Missed;
 import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.ui.model.ShownQuestion;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,9 +80,8 @@ public final class LessonPlay implements Audience {
     /// on the player's thread.
     private boolean isAnswered = true;
 
-    /// The questions so far, with their answers, and the terms of this lesson. Only used on the
-    /// player's thread.
-    private final List<Answered> results = new ArrayList<>();
+    /// Only used on the player's thread, until the lesson has ended.
+    private final Predictions predictions = new Predictions();
 
     /// What the steps so far propose to try.
     private final List<String> variations = new ArrayList<>();
@@ -96,42 +91,6 @@ public final class LessonPlay implements Audience {
     /// Whether the window has left this lesson: later events are ignored. Only used on the JavaFX
     /// thread.
     private boolean left;
-
-    /// @param repeat the id of the lesson that teaches the answer; empty for none
-    private record Answered(AnswerResult result, String repeat) {}
-
-    /// Lets the cluster's time and the picture keep pace with the student. Called on the player's
-    /// thread.
-    public interface Pacing {
-        /// Returns when the picture shows everything that has happened so far.
-        void awaitPicture() throws InterruptedException;
-
-        /// The lesson waits for the student.
-        ///
-        /// @param runsOn whether the cluster continues meanwhile
-        void beginWait(boolean runsOn);
-
-        void endWait();
-
-        /// The next record is followed slowly.
-        void followNextRecord();
-
-        /// The cluster never waits.
-        Pacing NONE =
-                new Pacing() {
-                    @Override
-                    public void awaitPicture() {}
-
-                    @Override
-                    public void beginWait(boolean runsOn) {}
-
-                    @Override
-                    public void endWait() {}
-
-                    @Override
-                    public void followNextRecord() {}
-                };
-    }
 
     /// @param cluster gives the state that is shown
     /// @param window runs tasks on the JavaFX thread
@@ -193,7 +152,7 @@ public final class LessonPlay implements Audience {
     }
 
     private void answer(long answer) {
-        LessonModel.Question asked = lessonModel.questionProperty().get();
+        ShownQuestion asked = lessonModel.questionProperty().get();
         if (asked != null && asked.waits()) {
             lessonModel.selectedProperty().set(null);
             lessonModel.questionProperty().set(asked.answer(answer));
@@ -203,9 +162,9 @@ public final class LessonPlay implements Audience {
 
     /// A lecture goes on, also if nobody has voted.
     private void endVote() {
-        LessonModel.Question asked = lessonModel.questionProperty().get();
+        ShownQuestion asked = lessonModel.questionProperty().get();
         if (asked != null && asked.waits() && asked.votes() != null) {
-            LessonModel.Question ended = asked.endVote();
+            ShownQuestion ended = asked.endVote();
             lessonModel.questionProperty().set(ended);
             Long given = ended.given();
             answers.offer(given == null ? OptionalLong.empty() : OptionalLong.of(given));
@@ -214,7 +173,7 @@ public final class LessonPlay implements Audience {
 
     /// The selected item may be the answer.
     void picked(Subject thing) {
-        LessonModel.Question asked = lessonModel.questionProperty().get();
+        ShownQuestion asked = lessonModel.questionProperty().get();
         if (asked != null && asked.waits()) {
             asked.answerBy(thing).ifPresent(this::answer);
         }
@@ -323,31 +282,7 @@ public final class LessonPlay implements Audience {
 
     /// Shows a question with its answers. On the JavaFX thread.
     public void ask(Question question) {
-        switch (question) {
-            case Question.OfChoice(String text, List<Question.Choice> offered) -> {
-                List<Choice> choices = new ArrayList<>();
-                for (int place = 0; place < offered.size(); place++) {
-                    Question.Choice choice = offered.get(place);
-                    choices.add(new Choice(choice.text(), place, choice.thing()));
-                }
-                lessonModel.ask(LessonModel.Question.of(text, choices));
-            }
-            case Question.OfNumber(String text, var _) ->
-                    lessonModel.ask(LessonModel.Question.of(text, List.of()));
-            case Question.OfBroker(String text, var _) -> {
-                List<Choice> brokers =
-                        cluster.get().nodes().stream()
-                                .filter(NodeView::broker)
-                                .map(NodeView::id)
-                                .map(this::broker)
-                                .toList();
-                lessonModel.ask(LessonModel.Question.of(text, brokers));
-            }
-        }
-    }
-
-    private Choice broker(int id) {
-        return new Choice(say("Broker %d", id), id, new Subject.OfNode(id));
+        lessonModel.ask(ShownQuestion.of(question, cluster.get()));
     }
 
     // ---- the student's turn, on the player's thread ---------------------------------------------
@@ -420,10 +355,10 @@ public final class LessonPlay implements Audience {
     public void onVerdict(AnswerResult verdict) {
         awaitPicture();
         if (isAnswered) {
-            results.add(new Answered(verdict, repeat));
+            predictions.add(verdict, repeat);
         }
         show(() -> {
-            LessonModel.Question asked = lessonModel.questionProperty().get();
+            ShownQuestion asked = lessonModel.questionProperty().get();
             if (asked == null || asked.votes() == null) {
                 keep(verdict);
             }
@@ -435,6 +370,15 @@ public final class LessonPlay implements Audience {
                 lessonModel.questionProperty().set(asked.reveal(verdict.right(), text));
             }
         });
+    }
+
+    /// Keeps what the student predicted, for the teacher.
+    private void keep(AnswerResult result) {
+        if (result.given().isPresent()) {
+            String step =
+                    lessonModel.chapterProperty().get() + "." + lessonModel.stepProperty().get();
+            lessonModel.answerProperty().set(Predictions.entry(lesson.id(), step, result));
+        }
     }
 
     @Override
@@ -500,75 +444,17 @@ public final class LessonPlay implements Audience {
         show(() -> {
             if (outcome.broken().isEmpty()) {
                 lessonModel.finish();
-                lessonModel.endingProperty().set(ending());
+                List<String> terms =
+                        introduced.stream()
+                                .map(lessonModel.glossaryProperty().get()::name)
+                                .toList();
+                lessonModel.endingProperty().set(predictions.ending(terms, variations));
                 lessonModel.enterStep(ending(outcome), List.of());
 
             } else {
                 lessonModel.fail(say("The lesson stopped: %s.", outcome.broken()));
             }
         });
-    }
-
-    /// What the student has achieved.
-    private Ending ending() {
-        List<Missed> missed =
-                results.stream()
-                        .filter(each -> !isRight(each.result()))
-                        .map(each -> missed(each.result(), each.repeat()))
-                        .toList();
-        return new Ending(
-                results.size() - missed.size(),
-                results.size(),
-                missed,
-                introduced.stream().map(lessonModel.glossaryProperty().get()::name).toList(),
-                variations);
-    }
-
-    /// Keeps what the student predicted, for the teacher.
-    private void keep(AnswerResult result) {
-        if (result.given().isPresent()) {
-            String step =
-                    lessonModel.chapterProperty().get() + "." + lessonModel.stepProperty().get();
-            lessonModel
-                    .answerProperty()
-                    .set(
-                            new AnswerSheet.Entry(
-                                    lesson.id(),
-                                    step,
-                                    result.question().text(),
-                                    given(result),
-                                    choice(result.question(), result.given().getAsLong()),
-                                    isRight(result)));
-        }
-    }
-
-    private static int choice(Question question, long given) {
-        return switch (question) {
-            case Question.OfChoice _ -> (int) given + 1;
-            case Question.OfBroker _ -> (int) given;
-            case Question.OfNumber _ -> AnswerSheet.Entry.NO_CHOICE;
-        };
-    }
-
-    private Missed missed(AnswerResult result, String lesson) {
-        return new Missed(result.question().text(), given(result), result.text(), lesson);
-    }
-
-    private static boolean isRight(AnswerResult result) {
-        return result.given().isPresent() && result.given().getAsLong() == result.right();
-    }
-
-    /// The student's answer as text; empty for none.
-    private String given(AnswerResult result) {
-        if (result.given().isEmpty()) {
-            return "";
-        }
-        long given = result.given().getAsLong();
-        return switch (result.question()) {
-            case Question.OfChoice(String _, var choices) -> choices.get((int) given).text();
-            case Question.OfBroker _ -> say("Broker %d", given);
-            case Question.OfNumber _ -> Long.toString(given);
-        };
     }
 
     private String ending(Outcome outcome) {

@@ -44,7 +44,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// Starts and replaces the running cluster: for free play, a lesson or a fork. There is one at a
 /// time.
@@ -55,9 +54,6 @@ import java.util.stream.Collectors;
 /// ```
 public final class Sessions {
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
-
-    /// Differences between a fork and its original run that are listed.
-    private static final int DIFFERENCES_SHOWN = 4;
 
     private final StartOptions options;
     private final RunView view;
@@ -315,7 +311,8 @@ public final class Sessions {
     }
 
     private void fork(Origin origin, Script script) {
-        notifications.progress(goingBack(origin));
+        notifications.progress(
+                say("Replaying run %s up to %s …", origin.branch().number(), origin.clock()));
         Recording recording = origin.branch().recording();
         LongFunction<Snapshot> past = ms -> recording.at(recording.momentAt(ms));
         Lesson played = script.lesson();
@@ -355,10 +352,6 @@ public final class Sessions {
                 });
     }
 
-    private static String goingBack(Origin origin) {
-        return say("Replaying run %s up to %s …", origin.branch().number(), origin.clock());
-    }
-
     /// Computes something from the past. The result is dropped if another run starts meanwhile.
     private <T> void ask(Supplier<T> question, Consumer<T> then) {
         int mine = sessionSwitch.latest();
@@ -379,35 +372,16 @@ public final class Sessions {
             started.setReplaying(false);
             Platform.runLater(() -> {
                 if (started == current.session()) {
-                    replayed(started, origin, differences);
+                    notifications.progressEnded();
+                    notifications.report(
+                            travel.branches()
+                                    .replayed(
+                                            origin,
+                                            started.cluster().clock().nowMs(),
+                                            differences));
                 }
             });
         };
-    }
-
-    private void replayed(Session started, Origin origin, List<String> differences) {
-        String remark =
-                differences.isEmpty()
-                        ? say("The cluster is in the same state.")
-                        : say(
-                                        "Some things are different: %s",
-                                        differences.stream()
-                                                .limit(DIFFERENCES_SHOWN)
-                                                .collect(Collectors.joining(" ")))
-                                + (differences.size() > DIFFERENCES_SHOWN
-                                        ? " "
-                                                + say(
-                                                        "There are %s more differences.",
-                                                        differences.size() - DIFFERENCES_SHOWN)
-                                        : "");
-        Branch branch = travel.branches().running();
-        branch.replayed(started.cluster().clock().nowMs(), remark);
-        travel.branches().changed();
-        notifications.progressEnded();
-        notifications.report(
-                say(
-                        "Run %s continues from %s of run %s. %s",
-                        branch.number(), origin.clock(), origin.branch().number(), remark));
     }
 
     // ---- one at a time -------------------------------------------------------------------------

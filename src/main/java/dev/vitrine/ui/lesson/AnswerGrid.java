@@ -1,7 +1,7 @@
 package dev.vitrine.ui.lesson;
 
-import dev.vitrine.ui.model.LessonModel.Choice;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.model.ShownQuestion.Choice;
 import dev.vitrine.ui.model.Votes;
 import dev.vitrine.ui.panel.PanelParts;
 
@@ -30,12 +30,13 @@ final class AnswerGrid extends GridPane {
     /// Longer answers get half of the width.
     private static final int SHORT_CHARS = 34;
 
-    private final Question asked;
+    private final ShownQuestion asked;
 
     /// @param isNarrow whether there is room for only one column
     /// @param selected the value of the selected choice; null for none
     /// @param select receives the value of the pressed one
-    AnswerGrid(Question asked, boolean isNarrow, @Nullable Long selected, LongConsumer select) {
+    AnswerGrid(
+            ShownQuestion asked, boolean isNarrow, @Nullable Long selected, LongConsumer select) {
         this.asked = asked;
         List<Choice> choices = asked.choices();
         setHgap(GAP);

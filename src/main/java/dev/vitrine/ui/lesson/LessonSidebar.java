@@ -6,7 +6,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.LessonModel.Question;
+import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.LessonList;
 import dev.vitrine.ui.panel.PanelIcon;
 import dev.vitrine.ui.panel.PanelParts;
@@ -146,7 +146,7 @@ public final class LessonSidebar extends VBox {
         if (scroll.getScene() != null) {
             applyCss();
             layout();
-            Question asked = model.questionProperty().get();
+            ShownQuestion asked = model.questionProperty().get();
             PanelParts.reveal(scroll, column, asked != null && asked.waits() ? endOfText : strip);
         }
     }

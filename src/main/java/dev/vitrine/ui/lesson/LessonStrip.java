@@ -10,8 +10,8 @@ import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.model.LessonModel.Welcome;
+import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.beans.Observable;
@@ -104,7 +104,7 @@ final class LessonStrip extends Strip {
     }
 
     private void arrange() {
-        Question asked = model.questionProperty().get();
+        ShownQuestion asked = model.questionProperty().get();
         Turn turn = model.turnProperty().get();
         arrangeButton(asked);
         List<@Nullable Object> now =
@@ -152,18 +152,18 @@ final class LessonStrip extends Strip {
     }
 
     /// A question stays the same when its votes change, and when a lecture begins or ends.
-    private boolean isShown(Question asked) {
+    private boolean isShown(ShownQuestion asked) {
         return shown != null
                 && shown.stream()
                         .anyMatch(each ->
-                                each instanceof Question was
+                                each instanceof ShownQuestion was
                                         && was.waits()
                                         && was.text().equals(asked.text()));
     }
 
     /// What the student reads, most important last: a missing thing, the result, the student's
     /// turn, or the sentence and the question.
-    private List<Node> parts(@Nullable Question asked, @Nullable Turn turn) {
+    private List<Node> parts(@Nullable ShownQuestion asked, @Nullable Turn turn) {
         List<Node> parts = new ArrayList<>();
         Set<Term> linked = EnumSet.noneOf(Term.class);
         String missing = model.missingProperty().get();
@@ -234,7 +234,7 @@ final class LessonStrip extends Strip {
         return parts;
     }
 
-    private Node answers(Question asked) {
+    private Node answers(ShownQuestion asked) {
         if (!asked.choices().isEmpty()) {
             AnswerGrid grid =
                     new AnswerGrid(asked, isNarrow, model.selectedProperty().get(), this::choose);
@@ -246,7 +246,7 @@ final class LessonStrip extends Strip {
         return number;
     }
 
-    private Label verdict(Question asked) {
+    private Label verdict(ShownQuestion asked) {
         String phrase =
                 asked.given() == null
                         ? english("It was: %s")
@@ -259,11 +259,11 @@ final class LessonStrip extends Strip {
     }
 
     /// The student's answer as text.
-    private static String textOf(Question asked) {
+    private static String textOf(ShownQuestion asked) {
         Long given = asked.given();
         return asked.choices().stream()
                 .filter(choice -> given != null && choice.value() == given)
-                .map(LessonModel.Choice::text)
+                .map(ShownQuestion.Choice::text)
                 .findFirst()
                 .orElse(String.valueOf(given));
     }
@@ -274,7 +274,7 @@ final class LessonStrip extends Strip {
         return line;
     }
 
-    private void arrangeButton(@Nullable Question asked) {
+    private void arrangeButton(@Nullable ShownQuestion asked) {
         Prompt prompt = model.promptProperty().get();
         boolean isAnswered =
                 asked != null
@@ -316,7 +316,7 @@ final class LessonStrip extends Strip {
         if (!cause.isEmpty() && model.welcomeProperty().get() == null) {
             lines.add(cause);
         }
-        Question asked = model.questionProperty().get();
+        ShownQuestion asked = model.questionProperty().get();
         if (asked != null && asked.waits()) {
             for (int i = 0; i < asked.choices().size(); i++) {
                 lines.add((i + 1) + ": " + asked.choices().get(i).text());
@@ -330,7 +330,7 @@ final class LessonStrip extends Strip {
     ///
     /// @return whether there is such an answer
     boolean select(int place) {
-        Question asked = model.questionProperty().get();
+        ShownQuestion asked = model.questionProperty().get();
         if (asksForNumber()) {
             number.requestFocus();
             return false;
@@ -362,7 +362,7 @@ final class LessonStrip extends Strip {
 
     /// Only then the field for the number counts. It keeps its text until the next such question.
     private boolean asksForNumber() {
-        Question asked = model.questionProperty().get();
+        ShownQuestion asked = model.questionProperty().get();
         return asked != null && asked.waits() && asked.choices().isEmpty();
     }
 

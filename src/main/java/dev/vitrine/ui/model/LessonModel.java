@@ -5,7 +5,6 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.player.Turn;
-import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Language;
 
 import javafx.beans.property.BooleanProperty;
@@ -28,7 +27,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -99,92 +97,6 @@ public final class LessonModel {
         DONE
     }
 
-    /// A question and, after it is answered, its result.
-    ///
-    /// @param choices empty when the answer is a number
-    /// @param given the student's answer; null before
-    /// @param right the right answer; null before it is shown
-    /// @param because the right answer as text; empty before
-    /// @param votes of the class in a lecture; null when one student answers
-    public record Question(
-            String text,
-            List<Choice> choices,
-            @Nullable Long given,
-            @Nullable Long right,
-            String because,
-            @Nullable Votes votes) {
-        public static Question of(String text, List<Choice> choices) {
-            return new Question(text, List.copyOf(choices), null, null, "", null);
-        }
-
-        public Question answer(long answer) {
-            return new Question(text, choices, answer, right, because, votes);
-        }
-
-        public Question reveal(long answer, String words) {
-            return new Question(text, choices, given, answer, words, votes);
-        }
-
-        private Question with(@Nullable Votes others) {
-            return new Question(text, choices, given, right, because, others);
-        }
-
-        /// Ends the vote. The answer with the most votes is that of the class.
-        public Question endVote() {
-            if (votes == null) {
-                return this;
-            }
-            Question ended = with(votes.close());
-            OptionalLong chosen = votes.mostChosen();
-            return chosen.isPresent() ? ended.answer(chosen.getAsLong()) : ended;
-        }
-
-        public boolean waits() {
-            return given == null && right == null && (votes == null || votes.isOpen());
-        }
-
-        /// The answer that a click on an item of the stage gives; empty for none.
-        public OptionalLong answerBy(Subject clicked) {
-            return choices.stream()
-                    .filter(choice -> choice.isChosenBy(clicked))
-                    .mapToLong(Choice::value)
-                    .findFirst();
-        }
-
-        public boolean isRight() {
-            return given != null && given.equals(right);
-        }
-    }
-
-    /// @param value index of the choice, or a broker's id
-    /// @param thing an item of the stage that chooses this when clicked; null for none
-    public record Choice(String text, long value, @Nullable Subject thing) {
-        /// Whether a click on this item, or on a part of it, chooses this. A replica does not
-        /// choose its broker, because the student may want to inspect it first.
-        public boolean isChosenBy(Subject clicked) {
-            if (thing == null) {
-                return false;
-            }
-            return switch (clicked) {
-                case Subject.OfReplica(String topic, int partition, int _) ->
-                        thing.equals(new Subject.OfPartition(topic, partition))
-                                || thing.equals(new Subject.OfTopic(topic));
-                case Subject.OfPartition(String topic, int _) ->
-                        thing.equals(clicked) || thing.equals(new Subject.OfTopic(topic));
-                case Subject.OfMember(String group, String _) ->
-                        thing.equals(new Subject.OfGroup(group));
-                case Subject.OfNode _,
-                        Subject.OfTopic _,
-                        Subject.OfClient _,
-                        Subject.OfGroup _,
-                        Subject.OfMessage _,
-                        Subject.OfFrame _,
-                        Subject.OfCluster _ ->
-                        thing.equals(clicked);
-            };
-        }
-    }
-
     /// A fact that the lesson checks.
     ///
     /// @param found the value that was found, or how long it took; empty before
@@ -227,7 +139,7 @@ public final class LessonModel {
     private final ObjectProperty<@Nullable Ending> ending =
             new SimpleObjectProperty<>(this, "ending");
     private final StringProperty waitsFor = new SimpleStringProperty(this, "waitsFor", "");
-    private final ObjectProperty<@Nullable Question> question =
+    private final ObjectProperty<@Nullable ShownQuestion> question =
             new SimpleObjectProperty<>(this, "question");
     private final ChallengeModel challenge = new ChallengeModel();
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
@@ -318,7 +230,7 @@ public final class LessonModel {
     }
 
     /// Asks a question: the student, or in a lecture the class.
-    public void ask(Question asked) {
+    public void ask(ShownQuestion asked) {
         question.set(lecture.get() ? asked.with(votesSoFar()) : asked);
     }
 
@@ -350,7 +262,7 @@ public final class LessonModel {
     }
 
     private void changeVotes(UnaryOperator<Votes> change) {
-        Question asked = question.get();
+        ShownQuestion asked = question.get();
         if (asked != null && asked.waits() && asked.votes() != null) {
             Votes changed = change.apply(asked.votes());
             votesByStep.put(place(), changed);
@@ -361,7 +273,7 @@ public final class LessonModel {
     /// Starts or ends a lecture. A question that waits is then asked the class, or one student.
     public void setLecture(boolean isLecture) {
         lecture.set(isLecture);
-        Question asked = question.get();
+        ShownQuestion asked = question.get();
         if (asked == null || !asked.choices().isEmpty()) {
             selected.set(null);
         }
@@ -528,7 +440,7 @@ public final class LessonModel {
         return waitsFor;
     }
 
-    public ObjectProperty<@Nullable Question> questionProperty() {
+    public ObjectProperty<@Nullable ShownQuestion> questionProperty() {
         return question;
     }
 

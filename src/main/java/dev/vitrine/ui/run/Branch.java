@@ -71,7 +71,7 @@ public final class Branch {
     /// The replay has reached the moment of the fork; from here on the run is new.
     ///
     /// @param difference from the original run at that moment, in a sentence
-    public void replayed(long ms, String difference) {
+    void replayed(long ms, String difference) {
         replayedMs = ms;
         remark = difference;
     }

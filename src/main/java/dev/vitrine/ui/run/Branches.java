@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// The current run and the runs that it was forked from. One of them is shown. On the JavaFX
 /// thread.
@@ -23,6 +24,9 @@ import java.util.function.Consumer;
 ///                          └─ run 3 ───►
 /// ```
 public final class Branches {
+    /// Differences between a fork and its original run that are listed.
+    private static final int DIFFERENCES_SHOWN = 4;
+
     /// Runs that are kept. A further run replaces the oldest one, unless it was forked from that.
     static final int BRANCHES_MAX = 4;
 
@@ -80,7 +84,7 @@ public final class Branches {
     }
 
     /// Updates what the time bar shows.
-    public void changed() {
+    private void changed() {
         runs = all.stream().map(this::describe).toList();
         List<Mark> partings = new ArrayList<>();
         Origin origin = shown.origin();
@@ -134,5 +138,31 @@ public final class Branches {
 
     void close() {
         all.forEach(each -> each.recording().close());
+    }
+
+    /// The running fork has replayed the actions of its origin.
+    ///
+    /// @param differences between its state and that of the origin, as sentences
+    /// @return what to tell the user
+    public String replayed(Branch.Origin origin, long nowMs, List<String> differences) {
+        String listed =
+                differences.stream().limit(DIFFERENCES_SHOWN).collect(Collectors.joining(" "));
+        String remark =
+                differences.isEmpty()
+                        ? say("The cluster is in the same state.")
+                        : say("Some things are different: %s", listed);
+        if (differences.size() > DIFFERENCES_SHOWN) {
+            remark +=
+                    " "
+                            + say(
+                                    "There are %s more differences.",
+                                    differences.size() - DIFFERENCES_SHOWN);
+        }
+        Branch branch = running();
+        branch.replayed(nowMs, remark);
+        changed();
+        return say(
+                "Run %s continues from %s of run %s. %s",
+                branch.number(), origin.clock(), origin.branch().number(), remark);
     }
 }

@@ -20,6 +20,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.LessonPlay;
+import dev.vitrine.ui.course.Pacing;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
@@ -95,7 +96,7 @@ public final class LessonScreenshots extends ForwardingAudience implements AutoC
                             feed::now,
                             HeadlessDrawing::run,
                             window::follow,
-                            LessonPlay.Pacing.NONE);
+                            Pacing.NONE);
                 });
     }
 

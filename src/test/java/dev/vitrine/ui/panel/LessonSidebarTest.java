@@ -10,10 +10,10 @@ import dev.vitrine.ui.lesson.LessonStyles;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
-import dev.vitrine.ui.model.LessonModel.Choice;
 import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Question;
 import dev.vitrine.ui.model.LessonModel.Verdict;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.model.ShownQuestion.Choice;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.SimpleBooleanProperty;
@@ -93,8 +93,8 @@ final class LessonSidebarTest {
                 Fx.on(() -> {
                     LessonSidebar panel = panel();
                     model.begin("Kill the leader", List.of("One"));
-                    Question question =
-                            Question.of(
+                    ShownQuestion question =
+                            ShownQuestion.of(
                                     "Who leads next?",
                                     List.of(
                                             new Choice("Broker 1", 1, null),
@@ -123,7 +123,7 @@ final class LessonSidebarTest {
             model.enterStep("A sentence that goes on and on. ".repeat(6), List.of("A fact."));
             model.questionProperty()
                     .set(
-                            Question.of(
+                            ShownQuestion.of(
                                     "Who leads next?",
                                     List.of(
                                             new Choice("Broker 1", 1, null),
@@ -173,8 +173,8 @@ final class LessonSidebarTest {
 
     @Test
     void aClickOnTheStageIsAnAnswer() {
-        Question question =
-                Question.of(
+        ShownQuestion question =
+                ShownQuestion.of(
                         "Where does it go?",
                         List.of(
                                 new Choice("Nowhere", 0, null),
@@ -191,7 +191,7 @@ final class LessonSidebarTest {
         Fx.on(() -> {
             LessonSidebar panel = panel();
             model.begin("Kill the leader", List.of("One"));
-            model.questionProperty().set(Question.of("How many?", List.of()));
+            model.questionProperty().set(ShownQuestion.of("How many?", List.of()));
             panel.applyCss();
             panel.layout();
             TextField field = (TextField) Objects.requireNonNull(panel.lookup("#number"), "field");
@@ -211,7 +211,7 @@ final class LessonSidebarTest {
                 Fx.on(() -> {
                     LessonSidebar panel = panel();
                     model.begin("Kill the leader", List.of("One"));
-                    model.ask(Question.of("How many?", List.of()));
+                    model.ask(ShownQuestion.of("How many?", List.of()));
                     model.selectedProperty().set(12L);
                     return ((TextField) Objects.requireNonNull(panel.lookup("#number"))).getText();
                 });

@@ -1,0 +1,73 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.ui.model.LessonModel.Ending;
+import dev.vitrine.ui.model.LessonModel.Missed;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// What the student has predicted in one lesson, for its last page and for the teacher.
+final class Predictions {
+    private record Answered(AnswerResult result, String repeat) {}
+
+    private final List<Answered> results = new ArrayList<>();
+
+    /// @param repeat the id of the lesson that teaches the answer; empty for none
+    void add(AnswerResult result, String repeat) {
+        results.add(new Answered(result, repeat));
+    }
+
+    /// What the student has achieved.
+    Ending ending(List<String> terms, List<String> variations) {
+        List<Missed> missed =
+                results.stream()
+                        .filter(each -> !isRight(each.result()))
+                        .map(each -> missed(each.result(), each.repeat()))
+                        .toList();
+        return new Ending(
+                results.size() - missed.size(), results.size(), missed, terms, variations);
+    }
+
+    /// A given answer as the teacher's file has it.
+    ///
+    /// @param step such as `2.1`
+    static AnswerSheet.Entry entry(String lesson, String step, AnswerResult result) {
+        int choice = choice(result.question(), result.given().orElseThrow());
+        return new AnswerSheet.Entry(
+                lesson, step, result.question().text(), given(result), choice, isRight(result));
+    }
+
+    private static int choice(Question question, long given) {
+        return switch (question) {
+            case Question.OfChoice _ -> (int) given + 1;
+            case Question.OfBroker _ -> (int) given;
+            case Question.OfNumber _ -> AnswerSheet.Entry.NO_CHOICE;
+        };
+    }
+
+    private static Missed missed(AnswerResult result, String lesson) {
+        return new Missed(result.question().text(), given(result), result.text(), lesson);
+    }
+
+    private static boolean isRight(AnswerResult result) {
+        return result.given().isPresent() && result.given().getAsLong() == result.right();
+    }
+
+    /// The student's answer as text; empty for none.
+    private static String given(AnswerResult result) {
+        if (result.given().isEmpty()) {
+            return "";
+        }
+        long given = result.given().getAsLong();
+        return switch (result.question()) {
+            case Question.OfChoice(String _, var choices) -> choices.get((int) given).text();
+            case Question.OfBroker _ -> say("Broker %d", given);
+            case Question.OfNumber _ -> Long.toString(given);
+        };
+    }
+}

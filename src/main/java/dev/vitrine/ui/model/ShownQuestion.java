@@ -1,0 +1,126 @@
+package dev.vitrine.ui.model;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Question;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/// A question and, after it is answered, its result.
+///
+/// @param choices empty when the answer is a number
+/// @param given the student's answer; null before
+/// @param right the right answer; null before it is shown
+/// @param because the right answer as text; empty before
+/// @param votes of the class in a lecture; null when one student answers
+public record ShownQuestion(
+        String text,
+        List<Choice> choices,
+        @Nullable Long given,
+        @Nullable Long right,
+        String because,
+        @Nullable Votes votes) {
+    /// @param value index of the choice, or a broker's id
+    /// @param thing an item of the stage that chooses this when clicked; null for none
+    public record Choice(String text, long value, @Nullable Subject thing) {
+        /// Whether a click on this item, or on a part of it, chooses this. A replica does not
+        /// choose its broker, because the student may want to inspect it first.
+        public boolean isChosenBy(Subject clicked) {
+            if (thing == null) {
+                return false;
+            }
+            return switch (clicked) {
+                case Subject.OfReplica(String topic, int partition, int _) ->
+                        thing.equals(new Subject.OfPartition(topic, partition))
+                                || thing.equals(new Subject.OfTopic(topic));
+                case Subject.OfPartition(String topic, int _) ->
+                        thing.equals(clicked) || thing.equals(new Subject.OfTopic(topic));
+                case Subject.OfMember(String group, String _) ->
+                        thing.equals(new Subject.OfGroup(group));
+                case Subject.OfNode _,
+                        Subject.OfTopic _,
+                        Subject.OfClient _,
+                        Subject.OfGroup _,
+                        Subject.OfMessage _,
+                        Subject.OfFrame _,
+                        Subject.OfCluster _ ->
+                        thing.equals(clicked);
+            };
+        }
+    }
+
+    public static ShownQuestion of(String text, List<Choice> choices) {
+        return new ShownQuestion(text, List.copyOf(choices), null, null, "", null);
+    }
+
+    /// @param cluster has the brokers to choose from
+    public static ShownQuestion of(Question question, Snapshot cluster) {
+        List<Choice> choices =
+                switch (question) {
+                    case Question.OfChoice(String _, var offered) ->
+                            IntStream.range(0, offered.size())
+                                    .mapToObj(i ->
+                                            new Choice(
+                                                    offered.get(i).text(),
+                                                    i,
+                                                    offered.get(i).thing()))
+                                    .toList();
+                    case Question.OfNumber _ -> List.of();
+                    case Question.OfBroker _ ->
+                            cluster.nodes().stream()
+                                    .filter(NodeView::broker)
+                                    .map(node -> broker(node.id()))
+                                    .toList();
+                };
+        return of(question.text(), choices);
+    }
+
+    private static Choice broker(int id) {
+        return new Choice(say("Broker %d", id), id, new Subject.OfNode(id));
+    }
+
+    public ShownQuestion answer(long answer) {
+        return new ShownQuestion(text, choices, answer, right, because, votes);
+    }
+
+    public ShownQuestion reveal(long answer, String words) {
+        return new ShownQuestion(text, choices, given, answer, words, votes);
+    }
+
+    ShownQuestion with(@Nullable Votes others) {
+        return new ShownQuestion(text, choices, given, right, because, others);
+    }
+
+    /// Ends the vote. The answer with the most votes is that of the class.
+    public ShownQuestion endVote() {
+        if (votes == null) {
+            return this;
+        }
+        ShownQuestion ended = with(votes.close());
+        OptionalLong chosen = votes.mostChosen();
+        return chosen.isPresent() ? ended.answer(chosen.getAsLong()) : ended;
+    }
+
+    public boolean waits() {
+        return given == null && right == null && (votes == null || votes.isOpen());
+    }
+
+    /// The answer that a click on an item of the stage gives; empty for none.
+    public OptionalLong answerBy(Subject clicked) {
+        return choices.stream()
+                .filter(choice -> choice.isChosenBy(clicked))
+                .mapToLong(Choice::value)
+                .findFirst();
+    }
+
+    public boolean isRight() {
+        return given != null && given.equals(right);
+    }
+}
