@@ -7,58 +7,106 @@ import dev.vitrine.ui.panel.DiscardSheet;
 import dev.vitrine.ui.panel.KeysSheet;
 import dev.vitrine.ui.panel.TimingsSheet;
 
+import javafx.geometry.Insets;
 import javafx.scene.Node;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 
-import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 import java.util.function.Consumer;
 
-/// What covers the window until Escape closes it: pages and forms. On the JavaFX thread.
+/// What covers the window until Escape or a click beside it: sheets and forms. A sheet is created
+/// when it is shown, and replaces the one before. On the JavaFX thread.
 final class Overlays {
-    private final KeysSheet keys = new KeysSheet();
-    private final AboutSheet about = new AboutSheet();
-    private final DiscardSheet discard = new DiscardSheet();
-    private final TimingsSheet timings;
+    /// Space between a sheet and the window's edge. A sheet that is too high scrolls.
+    private static final Insets MARGIN = new Insets(12);
+
+    private final Region veil = new Region();
+    private final StackPane layer = new StackPane();
+    private final Consumer<TimingPreset> chosen;
     private final AddPopovers forms;
+    private boolean isLecture;
+    private @Nullable Region sheet;
+
+    /// Gets the focus back after a sheet.
+    private @Nullable Node focusOwner;
 
     /// @param chosen receives the timings for a new cluster
     Overlays(Consumer<TimingPreset> chosen, AddPopovers forms) {
-        this.timings =
-                new TimingsSheet(timing -> {
-                    hide();
-                    chosen.accept(timing);
-                });
+        this.chosen = chosen;
         this.forms = forms;
+        veil.getStyleClass().add("v-veil");
+        veil.setOnMouseClicked(event -> hideSheet());
+        layer.setVisible(false);
     }
 
-    List<Node> nodes() {
-        return List.of(keys, about, timings, discard);
+    Node node() {
+        return layer;
+    }
+
+    private void show(Region next) {
+        hideSheet();
+        sheet = next;
+        focusOwner = layer.getScene().getFocusOwner();
+        next.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
+        StackPane.setMargin(next, MARGIN);
+        layer.getChildren().setAll(veil, next);
+        layer.setVisible(true);
+    }
+
+    /// @return whether one was shown
+    private boolean hideSheet() {
+        boolean wasShown = sheet != null;
+        sheet = null;
+        layer.getChildren().clear();
+        layer.setVisible(false);
+        if (wasShown && focusOwner != null) {
+            focusOwner.requestFocus();
+        }
+        return wasShown;
     }
 
     void showKeys() {
-        keys.setVisible(true);
+        KeysSheet keys = new KeysSheet(isLecture);
+        keys.setOnMouseClicked(event -> hideSheet());
+        show(keys);
     }
 
     void toggleKeys() {
-        keys.setVisible(!keys.isVisible());
+        if (sheet instanceof KeysSheet) {
+            hideSheet();
+        } else {
+            showKeys();
+        }
     }
 
     /// @param isLecture whether the keys are those of a lecture
     void setLecture(boolean isLecture) {
-        keys.hide();
-        keys.setLecture(isLecture);
+        this.isLecture = isLecture;
+        if (sheet instanceof KeysSheet) {
+            hideSheet();
+        }
     }
 
     void showAbout() {
-        about.setVisible(true);
+        show(new AboutSheet());
     }
 
     void showTimings() {
-        timings.setVisible(true);
+        show(new TimingsSheet(this::start));
+    }
+
+    private void start(TimingPreset timings) {
+        hide();
+        chosen.accept(timings);
     }
 
     /// @param then runs if the user agrees to discard the cluster
     void askToDiscard(Runnable then) {
-        discard.ask(then);
+        DiscardSheet question = new DiscardSheet(this::hideSheet, then);
+        show(question);
+        question.focusKeep();
     }
 
     boolean isFormOpen() {
@@ -67,10 +115,7 @@ final class Overlays {
 
     /// @return whether something was open
     boolean hide() {
-        boolean open = keys.hide();
-        open |= about.hide();
-        open |= timings.hide();
-        open |= discard.hide();
+        boolean open = hideSheet();
         return forms.hide() || open;
     }
 }

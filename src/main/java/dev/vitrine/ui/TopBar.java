@@ -10,6 +10,7 @@ import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.panel.AddressButton;
 import dev.vitrine.ui.panel.AddressButton.Size;
 import dev.vitrine.ui.panel.Chip;
+import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.ResponsiveRow;
 import dev.vitrine.ui.theme.Fxml;
 
@@ -86,7 +87,6 @@ final class TopBar implements RunTitle {
     TopBar() {
         Fxml.load("top-bar.fxml", this);
         Tooltip.install(controller, controllerTip);
-        rest.setTooltip(new Tooltip(rest.getAccessibleText()));
         rest.setOnShowing(event -> rest.getItems().setAll(overflowItems()));
         // JavaFX does not open a menu without items.
         rest.getItems().setAll(new MenuItem(""));
@@ -96,10 +96,7 @@ final class TopBar implements RunTitle {
                     .bind(button.textProperty().map(text -> text.replace("+", "").strip()));
             item.setOnAction(event -> button.fire());
             add.getItems().add(item);
-            button.setTooltip(new Tooltip(button.getAccessibleText()));
         }
-        add.setTooltip(new Tooltip(add.getAccessibleText()));
-        look.setTooltip(new Tooltip(look.getAccessibleText()));
         breadcrumb(() -> say("Free play"));
         show(status);
         row.setSteps(steps());
@@ -108,12 +105,12 @@ final class TopBar implements RunTitle {
     /// What is shortened in a narrow window, least important first. Problems are last.
     private List<Consumer<Boolean>> steps() {
         return List.of(
-                taken -> show(brand, !taken),
+                taken -> PanelParts.show(brand, !taken),
                 breadcrumb::brief,
                 taken -> bootstrap.size(taken ? Size.PORT : Size.ADDRESS),
                 taken -> {
-                    show(epochWord, !taken);
-                    show(controllerEpoch, !taken);
+                    PanelParts.show(epochWord, !taken);
+                    PanelParts.show(controllerEpoch, !taken);
                 },
                 taken ->
                         List.of(
@@ -126,8 +123,8 @@ final class TopBar implements RunTitle {
                                         timings)
                                 .forEach(chip -> chip.brief(taken)),
                 taken -> {
-                    adders().forEach(button -> show(button, !taken));
-                    show(add, taken);
+                    adders().forEach(button -> PanelParts.show(button, !taken));
+                    PanelParts.show(add, taken);
                 },
                 taken -> away(timings, taken),
                 taken -> {
@@ -153,12 +150,12 @@ final class TopBar implements RunTitle {
     }
 
     private void showController() {
-        show(controller, !controllerAway && !status.controllerEpoch().isEmpty());
+        PanelParts.show(controller, !controllerAway && !status.controllerEpoch().isEmpty());
         showRest();
     }
 
     private void showRest() {
-        show(rest, !chipsAway().isEmpty() || !bootstrap.isVisible());
+        PanelParts.show(rest, !chipsAway().isEmpty() || !bootstrap.isVisible());
     }
 
     /// The texts of hidden chips.
@@ -191,11 +188,6 @@ final class TopBar implements RunTitle {
 
     private List<Button> adders() {
         return List.of(addBroker, addTopic, addProducer, addConsumer);
-    }
-
-    private static void show(Node node, boolean shown) {
-        node.setVisible(shown);
-        node.setManaged(shown);
     }
 
     ResponsiveRow row() {
@@ -232,7 +224,7 @@ final class TopBar implements RunTitle {
     /// @param text of the button that returns to the lesson view; empty hides it
     void backToLesson(String text) {
         backToLesson.setText(text);
-        show(backToLesson, !text.isEmpty());
+        PanelParts.show(backToLesson, !text.isEmpty());
         row.fit();
     }
 

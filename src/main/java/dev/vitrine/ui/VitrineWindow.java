@@ -81,7 +81,7 @@ public final class VitrineWindow implements AutoCloseable {
     final FilePrompt files;
     final ViewTabs tabs;
     final Sessions sessions;
-    private final Overlays overlays;
+    final Overlays overlays;
     private final RunFiles runFiles;
     private final TimeActions time;
     private final TimeBar timeBar;
@@ -190,7 +190,7 @@ public final class VitrineWindow implements AutoCloseable {
                         tabs);
         panels.arrange(regions, bar.row(), notifications.pane(), films.bar(), timeBar, glossary);
         regions.root().getChildren().addAll(layout.view(), busy);
-        regions.root().getChildren().addAll(overlays.nodes());
+        regions.root().getChildren().add(overlays.node());
         regions.root().getChildren().add(lecture.cover());
         follower =
                 new RunFollower(

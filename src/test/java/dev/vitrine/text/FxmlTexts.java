@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record FxmlTexts(Map<String, String> translatable, List<String> bare) {
     private static final Path FOLDER = Path.of("src/main/resources/dev/vitrine/ui");
     private static final Pattern ATTRIBUTE = Pattern.compile("([\\w.]+)=\"([^\"]*)\"");
-    private static final Pattern SHOWN = Pattern.compile("(?i).*(text|tip|help|heading)");
+    private static final Pattern SHOWN = Pattern.compile("(?i).*(text|tip|help|heading|label)");
     private static final Pattern WORD = Pattern.compile("[^$]*\\p{L}{2}.*");
 
     static FxmlTexts read() throws IOException {

@@ -70,7 +70,7 @@ final class TextsTest {
 
     @Test
     void everyTextInFxmlCanBeTranslated() throws IOException {
-        assertThat(FxmlTexts.read().bare()).as("texts without %%").containsOnly("Vitrine");
+        assertThat(FxmlTexts.read().bare()).as("texts without %%").containsOnly("Vitrine", "API");
     }
 
     /// The English texts, each with the class or file that has it.

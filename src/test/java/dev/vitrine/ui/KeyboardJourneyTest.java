@@ -44,9 +44,9 @@ final class KeyboardJourneyTest {
 
     private void seesTheKeys() {
         open.robot.type(KeyCode.F1);
-        Await.until("the sheet", () -> scene("#keys-sheet").isVisible());
+        Await.until("the sheet", () -> open.has("#keys-sheet"));
         open.robot.type(KeyCode.ESCAPE);
-        Await.until("no sheet", () -> !scene("#keys-sheet").isVisible());
+        Await.until("no sheet", () -> !open.has("#keys-sheet"));
     }
 
     private void addsATopicAndAProducer() {

@@ -67,8 +67,7 @@ class KeysTest {
 
     private static Set<String> keysOfTheSheet() {
         Set<String> keys = new TreeSet<>();
-        KeysSheet sheet = new KeysSheet();
-        sheet.setVisible(true);
+        KeysSheet sheet = new KeysSheet(false);
         StackPane root = new StackPane(sheet);
         new Scene(root, WIDTH, HEIGHT);
         root.applyCss();

@@ -100,7 +100,7 @@ final class LinksJourneyTest {
 
     /// Whether the form says so: the story has the words of faults, too.
     private static boolean says(String text) {
-        return open.window().scene().getRoot().lookupAll("#links-form .label").stream()
+        return open.window().scene().getRoot().lookupAll("#links .label").stream()
                 .anyMatch(node -> node instanceof Label label && text.equals(label.getText()));
     }
 }

@@ -182,7 +182,7 @@ final class OpenWindow implements AutoCloseable {
 
     /// Answers the question before a cluster ends that the user has changed.
     void agreeToDiscard() {
-        Await.until("the question", () -> stage.getScene().lookup("#discard-sheet").isVisible());
+        Await.until("the question", () -> has("#discard-sheet"));
         robot.clickOn("#discard-cluster");
     }
 
@@ -317,6 +317,11 @@ final class OpenWindow implements AutoCloseable {
         window.scene().getRoot().applyCss();
         window.scene().getRoot().layout();
         return Objects.requireNonNull(window.scene().lookup(id), id);
+    }
+
+    /// Whether the scene has such a node. On the JavaFX thread.
+    boolean has(String id) {
+        return window.scene().lookup(id) != null;
     }
 
     @Override

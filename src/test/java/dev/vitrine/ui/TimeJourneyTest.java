@@ -126,14 +126,14 @@ final class TimeJourneyTest {
             Session before = open.session();
             assertThat(before.run().timings()).isEqualTo(TimingPreset.CLASSROOM);
             open.robot.clickOn("#timings");
-            Await.until("the table", () -> scene("#timings-sheet").isVisible());
+            Await.until("the table", () -> open.has("#timings-sheet"));
             open.robot.clickOn("#timings-production");
             assertThat(open.session()).as("the cluster with the user's topic").isSameAs(before);
             open.agreeToDiscard();
             Await.until(
                     "another cluster",
                     () -> open.window().session() != null && open.window().session() != before);
-            assertThat(scene("#timings-sheet").isVisible()).isFalse();
+            assertThat(open.has("#timings-sheet")).isFalse();
             assertThat(open.session().run().timings()).isEqualTo(TimingPreset.PRODUCTION);
         }
     }

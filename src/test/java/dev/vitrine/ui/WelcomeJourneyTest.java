@@ -139,9 +139,9 @@ final class WelcomeJourneyTest {
 
             open.press("#leave-lesson");
             assertThat(Fx.on(open.window()::session)).isSameAs(session);
-            assertThat(Fx.on(() -> open.node("#discard-sheet").isVisible())).isTrue();
+            assertThat(Fx.on(() -> open.has("#discard-sheet"))).isTrue();
             open.robot.type(KeyCode.SPACE);
-            Await.until("the end of the question", () -> !open.node("#discard-sheet").isVisible());
+            Await.until("the end of the question", () -> !open.has("#discard-sheet"));
             assertThat(open.session()).isSameAs(session);
 
             open.press("#leave-lesson");

@@ -403,12 +403,16 @@ class WindowFitsTest {
     void aSheetIsSeenWholeInASmallWindow(String sheet) {
         Fx.on(() -> {
             show(1_280, 720, 100, false);
-            node(sheet).setVisible(true);
+            switch (sheet) {
+                case "#keys-sheet" -> window.overlays().showKeys();
+                case "#timings-sheet" -> window.overlays().showTimings();
+                default -> window.overlays().showAbout();
+            }
             CannedWindow.settle(window);
             ScrollPane scroll = (ScrollPane) node(sheet + " .scroll-pane");
             assertThat(scroll.getContent().getLayoutBounds().getHeight())
                     .isLessThanOrEqualTo(scroll.getViewportBounds().getHeight() + 1);
-            node(sheet).setVisible(false);
+            window.overlays().hide();
             return true;
         });
     }

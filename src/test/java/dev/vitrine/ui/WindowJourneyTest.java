@@ -112,7 +112,7 @@ final class WindowJourneyTest {
     }
 
     private static boolean sheetIsOpen() {
-        return open.window().scene().lookup("#keys-sheet").isVisible();
+        return open.window().scene().lookup("#keys-sheet") != null;
     }
 
     private static boolean titleIs(String title) {

@@ -116,6 +116,10 @@ final class WindowParts implements AutoCloseable {
         return window.notifications;
     }
 
+    Overlays overlays() {
+        return window.overlays;
+    }
+
     FilePrompt files() {
         return window.files;
     }

@@ -10,6 +10,7 @@ import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.ui.theme.Theme;
 
@@ -17,13 +18,12 @@ import javafx.beans.Observable;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
@@ -37,19 +37,19 @@ import java.util.function.Consumer;
 
 /// The glossary. One term is expanded: it shows what it means, a picture, and the lessons with it.
 /// The terms that the current lesson has explained come first, the newest on top.
+@SuppressWarnings("NullAway.Init")
 public final class GlossaryPanel extends VBox {
-    private static final double WIDTH = 420;
     private static final double GAP = 10;
 
+    @FXML private TextField search;
+    @FXML private ScrollPane scroll;
+    @FXML private VBox column;
+    @FXML private Button close;
     private final LessonModel model;
     private final ObservableValue<@Nullable Catalogue> catalogue;
     private final RecordedStages stages;
     private final Consumer<Path> start;
     private final BooleanProperty open = new SimpleBooleanProperty(this, "open");
-    private final TextField search = new TextField();
-    private final Button close = new Button("✕");
-    private final VBox column = new VBox(2);
-    private final ScrollPane scroll = new ScrollPane(column);
 
     /// The expanded term; null for the first one that is listed.
     private @Nullable Term chosen;
@@ -67,26 +67,12 @@ public final class GlossaryPanel extends VBox {
             ObservableValue<@Nullable Catalogue> catalogue,
             RecordedStages stages,
             Consumer<Path> start) {
-        super(12);
         this.model = model;
         this.catalogue = catalogue;
         this.stages = stages;
         this.start = start;
-        setId("words");
-        getStyleClass().addAll(Styles.PANEL, Styles.RIGHT);
-        setMinWidth(WIDTH);
-        setPrefWidth(WIDTH);
-        setMaxWidth(WIDTH);
-        search.setId("word-search");
-        HBox.setHgrow(search, Priority.ALWAYS);
-        close.setId("close-words");
-        close.getStyleClass().add(Styles.ICON);
+        Fxml.load("glossary.fxml", this);
         close.setOnAction(event -> hide());
-        scroll.setFitToWidth(true);
-        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        scroll.getStyleClass().add("v-quiet");
-        VBox.setVgrow(scroll, Priority.ALWAYS);
-        getChildren().setAll(new HBox(8, search, close), scroll);
         // The picture arrives later than the text.
         column.heightProperty().addListener((of, before, now) -> reveal());
         visibleProperty().bind(open);
@@ -190,9 +176,6 @@ public final class GlossaryPanel extends VBox {
         if (!open.get()) {
             return;
         }
-        search.setPromptText(say("Search words"));
-        search.setAccessibleText(say("Search words"));
-        close.setAccessibleText(say("Close the glossary"));
         List<Term> terms = terms();
         Term expanded =
                 chosen != null ? chosen : terms.isEmpty() || isCollapsed ? null : terms.getFirst();

@@ -7,8 +7,10 @@ import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.ActivityLines;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 
+import javafx.fxml.FXML;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -20,6 +22,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -30,48 +33,26 @@ import java.util.function.Consumer;
 /// What happened, as text, newest first. A click on a line selects its subject; a double click or
 /// Enter shows why it happened. The selected line has buttons for that and for its moment of the
 /// run, which Shift Enter shows too.
+@SuppressWarnings("NullAway.Init")
 public final class ActivityPanel extends BorderPane {
-    private static final double FILTER_WIDTH = 200;
-
     /// A narrower list hides the time of day.
     private static final double DATES_WIDTH_MIN = 700;
 
-    private final List<Node> tools;
+    @FXML private ToggleButton trouble;
+    @FXML private TextField filter;
+    @FXML private ListView<ActivityLine> list;
     private Consumer<ActivityLine> onWhy = line -> {};
     private Consumer<ActivityLine> onMoment = line -> {};
 
     public ActivityPanel(WindowModel model) {
         ActivityLines story = model.activity();
-        setId("story");
-        TextField filter = new TextField();
-        filter.setId("story-filter");
-        filter.setPromptText(say("Filter: orders-0, broker 2 …"));
-        filter.setAccessibleText(say("Show only events that contain this text"));
-        filter.setPrefWidth(FILTER_WIDTH);
+        Fxml.load("activity.fxml", this);
         story.textProperty().bind(filter.textProperty());
-        ToggleButton trouble = new ToggleButton(say("Problems only"));
-        trouble.setId("story-trouble");
         story.troubleOnlyProperty().bind(trouble.selectedProperty());
-        tools = List.of(trouble, filter);
-        ListView<ActivityLine> list = new ListView<>(story.shown());
-        list.setId("story-list");
-        list.setAccessibleText(say("What happened, newest first"));
-        list.getStyleClass().addAll(PanelStyles.STORY_LIST, PanelStyles.QUIET);
+        list.setItems(story.shown());
+        list.setOnMouseClicked(this::clicked);
+        list.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         list.setCellFactory(view -> new Line(story));
-        list.setOnMouseClicked(event -> {
-            if (event.getClickCount() == 2) {
-                ask(list, onWhy);
-            }
-        });
-        list.addEventHandler(
-                KeyEvent.KEY_PRESSED,
-                event -> {
-                    if (event.getCode() == KeyCode.ENTER) {
-                        ask(list, event.isShiftDown() ? onMoment : onWhy);
-                        event.consume();
-                    }
-                });
-        list.setPlaceholder(new Label(""));
         list.getSelectionModel()
                 .selectedItemProperty()
                 .subscribe(line -> {
@@ -79,10 +60,22 @@ public final class ActivityPanel extends BorderPane {
                         model.selectionProperty().set(line.about());
                     }
                 });
-        setCenter(list);
     }
 
-    private static void ask(ListView<ActivityLine> list, Consumer<ActivityLine> question) {
+    private void clicked(MouseEvent event) {
+        if (event.getClickCount() == 2) {
+            ask(onWhy);
+        }
+    }
+
+    private void pressed(KeyEvent event) {
+        if (event.getCode() == KeyCode.ENTER) {
+            ask(event.isShiftDown() ? onMoment : onWhy);
+            event.consume();
+        }
+    }
+
+    private void ask(Consumer<ActivityLine> question) {
         ActivityLine line = list.getSelectionModel().getSelectedItem();
         if (line != null) {
             question.accept(line);
@@ -99,7 +92,7 @@ public final class ActivityPanel extends BorderPane {
 
     /// Controls beside the tabs while this panel is shown.
     List<Node> tools() {
-        return tools;
+        return List.of(trouble, filter);
     }
 
     private final class Line extends ListCell<ActivityLine> {
@@ -107,20 +100,17 @@ public final class ActivityPanel extends BorderPane {
                 List.of("v-tone-good", "v-tone-warning", "v-tone-bad");
 
         private final ActivityLines story;
-        private final Label time = new Label();
-        private final Label mark = new Label();
-        private final Label text = new Label();
-        private final Label date = new Label();
+        private final Label time = PanelParts.label("", Styles.MONO, PanelStyles.STORY_TIME);
+        private final Label mark = PanelParts.label("", Styles.STRONG, "v-story-mark");
+        private final Label text = PanelParts.label("", "v-story-words");
+        private final Label date = PanelParts.label("", Styles.MONO, PanelStyles.STORY_TIME);
         private final Button why = new Button();
         private final Button moment = new Button();
-        private final HBox row = new HBox(time, date, mark, text, why, moment);
+        private final HBox row = new HBox(10, time, date, mark, text, why, moment);
 
         Line(ActivityLines story) {
             this.story = story;
-            time.getStyleClass().addAll(Styles.MONO, PanelStyles.STORY_TIME);
-            mark.getStyleClass().addAll(Styles.STRONG, "v-story-mark");
             mark.setMinWidth(10);
-            date.getStyleClass().addAll(Styles.MONO, PanelStyles.STORY_TIME);
             date.setMinWidth(Region.USE_PREF_SIZE);
             date.visibleProperty().bind(widthProperty().greaterThanOrEqualTo(DATES_WIDTH_MIN));
             date.managedProperty().bind(date.visibleProperty());
@@ -129,8 +119,6 @@ public final class ActivityPanel extends BorderPane {
             button(moment);
             moment.setTooltip(new Tooltip());
             moment.setOnAction(event -> onMoment.accept(getItem()));
-            text.getStyleClass().add("v-story-words");
-            row.setSpacing(10);
             row.setAlignment(Pos.CENTER_LEFT);
         }
 

@@ -1,16 +1,13 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.ui.theme.Styles;
+import dev.vitrine.ui.theme.Fxml;
 
 import javafx.animation.PauseTransition;
-import javafx.geometry.Pos;
+import javafx.beans.DefaultProperty;
+import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.Spinner;
-import javafx.scene.control.TextField;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -18,125 +15,88 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// A form with a few fields, a button and an error message.
-final class AddForm extends VBox {
+/// A form with a few fields, a button and an error message. A subclass lists its fields and further
+/// buttons in an FXML file, each field with an `AddForm.label`.
+@DefaultProperty("controls")
+@SuppressWarnings("NullAway.Init")
+public class AddForm extends VBox {
     private static final double FIELD_WIDTH = 190;
-    private static final int STEP_LARGE = 10;
+    private static final String LABEL = "form-label";
 
     /// How long it waits before it says so: most actions are faster.
     private static final Duration PATIENCE = Duration.millis(400);
 
-    private final GridPane fields = new GridPane();
-    private final Label rejection = new Label();
-    private final Label waiting = new Label();
+    @FXML private Label head;
+    @FXML private GridPane rows;
+    @FXML private Label rejection;
+    @FXML private Label waiting;
+    @FXML private HBox foot;
+    @FXML private Button submit;
+    private final List<Region> controls = new ArrayList<>();
     private final PauseTransition patience = new PauseTransition(PATIENCE);
-    private final HBox foot = new HBox(6);
-    private final Button submit;
-    private final String id;
-    private int rows;
 
     /// @param id prefix of all ids in the form
     /// @param does the button's text
     AddForm(String id, String title, String does) {
-        this.id = id;
+        Fxml.load("add-form.fxml", this);
         setId(id);
-        getStyleClass().add(PanelStyles.FORM);
-        Label head = new Label(title);
-        head.getStyleClass().add(Styles.STRONG);
-        fields.setHgap(12);
-        fields.setVgap(9);
-        rejection.getStyleClass().add(PanelStyles.REJECTION);
-        rejection.setId(id + "-refusal");
-        rejection.setWrapText(true);
-        // An error message must not change the form's width.
-        rejection.maxWidthProperty().bind(fields.widthProperty());
-        rejection.setMinHeight(Region.USE_PREF_SIZE);
-        rejection.managedProperty().bind(rejection.textProperty().isNotEmpty());
-        submit = PanelParts.button(does);
+        head.setText(title);
+        submit.setText(does);
         submit.setId(id + "-submit");
-        submit.getStyleClass().add(Styles.PRIMARY);
-        submit.setDefaultButton(true);
-        foot.getChildren().setAll(submit);
-        foot.setAlignment(Pos.CENTER_RIGHT);
-        waiting.getStyleClass().add(Styles.MUTED);
+        rejection.setId(id + "-refusal");
         waiting.setId(id + "-waiting");
+        rejection.managedProperty().bind(rejection.textProperty().isNotEmpty());
         waiting.managedProperty().bind(waiting.textProperty().isNotEmpty());
-        getChildren().setAll(head, fields, rejection, waiting, foot);
+    }
+
+    /// What a subclass's FXML file lists.
+    public List<Region> getControls() {
+        return controls;
+    }
+
+    public static void setLabel(Region field, String label) {
+        field.getProperties().put(LABEL, label);
+    }
+
+    /// Puts the fields of [#getControls] in rows, and its buttons below them.
+    final void arrange() {
+        for (Region control : controls) {
+            if (control instanceof Button) {
+                control.setId(getId() + "-" + control.getId());
+                control.setMinWidth(USE_PREF_SIZE);
+                foot.getChildren().add(foot.getChildren().size() - 1, control);
+            } else {
+                add(control.getId(), String.valueOf(control.getProperties().get(LABEL)), control);
+            }
+        }
     }
 
     /// Information above the button.
     void explain(String text) {
-        Label label = new Label(text);
-        label.setWrapText(true);
+        Label label = PanelParts.text(text);
         label.setMaxWidth(FIELD_WIDTH + 110);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        getChildren().set(getChildren().indexOf(fields), label);
+        getChildren().set(getChildren().indexOf(rows), label);
     }
 
-    TextField text(String name, String label, String value) {
-        TextField field = new TextField(value);
-        add(name, label, field);
-        return field;
-    }
-
-    Spinner<Integer> number(String name, String label, int min, int max, int value) {
-        Spinner<Integer> field = new Spinner<>(min, max, value, max > 1_000 ? STEP_LARGE : 1);
-        field.setEditable(true);
-        // A typed number counts even if it was not confirmed with Enter.
-        field.getEditor()
-                .textProperty()
-                .subscribe(typed -> {
-                    if (typed.matches("\\d{1,6}")) {
-                        int number = Integer.parseInt(typed);
-                        field.getValueFactory().setValue(Math.clamp(number, min, max));
-                    }
-                });
-        add(name, label, field);
-        return field;
-    }
-
-    ComboBox<String> choice(String name, String label, List<String> choices, String value) {
-        ComboBox<String> field = new ComboBox<>();
-        field.getItems().setAll(choices);
-        field.setValue(value);
-        add(name, label, field);
-        return field;
-    }
-
-    /// Like [#choice], with choices that are updated when the list opens.
-    ComboBox<String> choice(
-            String name, String label, Supplier<List<String>> choices, String value) {
-        ComboBox<String> field = choice(name, label, choices.get(), value);
-        field.setOnShowing(event -> {
-            List<String> now = choices.get();
-            if (!now.equals(field.getItems())) {
-                String chosen = field.getValue();
-                field.getItems().setAll(now);
-                field.setValue(chosen);
-            }
-        });
-        return field;
-    }
-
-    private void add(String name, String label, Region field) {
-        field.setId(id + "-" + name);
+    final void add(String name, String label, Region field) {
+        field.setId(getId() + "-" + name);
         field.setPrefWidth(FIELD_WIDTH);
         field.setMaxWidth(Double.MAX_VALUE);
         GridPane.setHgrow(field, Priority.ALWAYS);
-        Label text = new Label(label);
+        Label text = PanelParts.label(label, PanelStyles.DETAIL_NAME);
         text.setLabelFor(field);
-        text.getStyleClass().add(PanelStyles.DETAIL_NAME);
-        fields.addRow(rows++, text, field);
+        rows.addRow(rows.getRowCount(), text, field);
     }
 
     /// @param check returns an error message for the entered values, if any
     /// @param action runs when the values are valid
-    void onSubmit(Supplier<Optional<String>> check, Runnable action) {
-        offer(submit, check, action);
+    final void onSubmit(Supplier<Optional<String>> check, Runnable action) {
+        onPress(submit, check, action);
     }
 
     /// The requested action is running.
@@ -156,7 +116,8 @@ final class AddForm extends VBox {
         rejection.setText(sentence);
     }
 
-    private void offer(Button button, Supplier<Optional<String>> check, Runnable action) {
+    /// Like [#onSubmit], for another button.
+    final void onPress(Button button, Supplier<Optional<String>> check, Runnable action) {
         button.setOnAction(event -> {
             Optional<String> wrong = check.get();
             rejection.setText(wrong.orElse(""));
@@ -166,22 +127,7 @@ final class AddForm extends VBox {
         });
     }
 
-    /// Adds another button for the same fields.
-    void addButton(
-            String name,
-            String does,
-            String tip,
-            Supplier<Optional<String>> check,
-            Runnable action) {
-        Button button = PanelParts.button(does);
-        button.setId(id + "-" + name);
-        button.setTooltip(new Tooltip(tip));
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        offer(button, check, action);
-        foot.getChildren().add(foot.getChildren().size() - 1, button);
-    }
-
     Node firstField() {
-        return fields.getChildren().size() > 1 ? fields.getChildren().get(1) : submit;
+        return rows.getChildren().size() > 1 ? rows.getChildren().get(1) : submit;
     }
 }

@@ -7,7 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.WindowModel;
-import dev.vitrine.ui.theme.Styles;
+import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
 
@@ -15,7 +15,7 @@ import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
+import javafx.fxml.FXML;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
@@ -24,7 +24,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,6 +34,7 @@ import java.util.function.DoubleConsumer;
 
 /// The part below the stage: the events as text and the views, one tab each. Its upper edge can be
 /// dragged.
+@SuppressWarnings("NullAway.Init")
 public final class Drawer extends BorderPane implements HiddenParts {
     /// The tab with the events as text.
     public static final String STORY = "story";
@@ -63,12 +63,15 @@ public final class Drawer extends BorderPane implements HiddenParts {
     private static final PseudoClass SMALL = PseudoClass.getPseudoClass("small");
     private static final PseudoClass CLOSE = PseudoClass.getPseudoClass("close");
 
+    @FXML private ResponsiveRow head;
+    @FXML private HBox tabRow;
+    @FXML private HBox besideTabs;
+    @FXML private HBox belowTabs;
+    @FXML private HBox tools;
     private final ActivityPanel story;
     private final Map<String, View> views = new LinkedHashMap<>();
     private final Map<String, ToggleButton> tabs = new LinkedHashMap<>();
     private final DrawingView view;
-    private final HBox tools = new HBox(8);
-    private final ResponsiveRow head = new ResponsiveRow();
     private final ReadOnlyStringWrapper shown = new ReadOnlyStringWrapper(this, "shown", "");
     private DoubleConsumer onHeight = height -> {};
 
@@ -83,57 +86,39 @@ public final class Drawer extends BorderPane implements HiddenParts {
 
     /// @param views in the order of their tabs, at least one
     public Drawer(WindowModel model, List<View> views) {
-        setId("drawer");
-        getStyleClass().add(Styles.BOTTOM_BAR);
+        Fxml.load("drawer.fxml", this);
         story = new ActivityPanel(model);
         view = new DrawingView(views.getFirst());
         view.setId("lens");
         view.selectionProperty().bindBidirectional(model.selectionProperty());
         model.marksProperty().subscribe(view::setMarks);
         ToggleGroup group = new ToggleGroup();
-        HBox row = new HBox(TAB_GAP);
-        row.setAlignment(Pos.CENTER_LEFT);
-        row.getStyleClass().add("v-tabs");
-        row.setMinWidth(Region.USE_PREF_SIZE);
-        row.getChildren().add(tab(group, STORY, say("What happened"), say("All events as text")));
+        tabRow.getChildren()
+                .add(tab(group, STORY, say("What happened"), say("All events as text")));
         for (View tabView : views) {
             this.views.put(tabView.id(), tabView);
-            row.getChildren().add(tab(group, tabView.id(), tabView.title(), tabView.purpose()));
+            tabRow.getChildren().add(tab(group, tabView.id(), tabView.title(), tabView.purpose()));
             tabView.onChange(view::redraw);
         }
-        tools.setId("drawer-tools");
-        tools.setAlignment(Pos.CENTER_RIGHT);
-        Region foldRoom = new Region();
-        foldRoom.setMinWidth(30);
-        HBox besideTabs = new HBox(tools);
-        HBox belowTabs = new HBox();
         for (HBox place : List.of(besideTabs, belowTabs)) {
-            place.setAlignment(Pos.CENTER_RIGHT);
             place.managedProperty()
                     .bind(Bindings.isNotEmpty(place.getChildren()).and(tools.managedProperty()));
         }
-        head.setId("drawer-head");
-        head.setSpacing(8);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getChildren().setAll(row, PanelParts.gap(), besideTabs, foldRoom);
         head.setSteps(
                 List.of(below -> (below ? belowTabs : besideTabs).getChildren().setAll(tools)));
         head.widthProperty()
                 .map(width -> width.doubleValue() < SMALL_BELOW)
                 .subscribe(small -> {
-                    row.pseudoClassStateChanged(SMALL, small);
+                    tabRow.pseudoClassStateChanged(SMALL, small);
                     head.fit();
                 });
         head.widthProperty()
                 .map(width -> width.doubleValue() < CLOSE_BELOW)
                 .subscribe(close -> {
-                    row.setSpacing(close ? 0 : TAB_GAP);
-                    row.pseudoClassStateChanged(CLOSE, close);
+                    tabRow.setSpacing(close ? 0 : TAB_GAP);
+                    tabRow.pseudoClassStateChanged(CLOSE, close);
                     head.fit();
                 });
-        VBox heads = new VBox(6, head, belowTabs);
-        heads.getStyleClass().add("v-drawer-head");
-        setTop(heads);
         setOnMouseMoved(event -> setCursor(event.getY() < EDGE ? Cursor.V_RESIZE : null));
         setOnMouseDragged(event -> {
             if (Cursor.V_RESIZE.equals(getCursor())) {

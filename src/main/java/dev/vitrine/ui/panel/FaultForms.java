@@ -18,9 +18,6 @@ import dev.vitrine.ui.theme.Styles;
 import javafx.event.ActionEvent;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
-import javafx.scene.control.ComboBox;
-import javafx.scene.control.Label;
-import javafx.scene.control.Spinner;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -35,9 +32,6 @@ import java.util.function.Consumer;
 public final class FaultForms {
     private static final int FRAME_DELAY_MS = 1_000;
     private static final int SLOW_DISK_MS = 50;
-    private static final int SKEW_S = 5;
-    private static final long SECOND_MS = 1_000;
-    private static final double OFFER_GAP = 10;
     private static final double OFFER_WIDTH = 316;
 
     private final AddPopovers popovers;
@@ -58,8 +52,7 @@ public final class FaultForms {
 
     /// Opens the form for faults of links. It starts with the link of the selected frame.
     public void links(Node button) {
-        LinksForm form = new LinksForm(preset(), model, action, end);
-        popovers.show(button, form, form.firstField());
+        popovers.show(button, new LinksForm(preset(), model, action, end));
     }
 
     private Route preset() {
@@ -77,9 +70,7 @@ public final class FaultForms {
     ///
     /// @param place the card is placed below or above this area of `stage`
     void offer(String title, Region buttons, Node stage, Bounds place) {
-        Label head = new Label(title);
-        head.getStyleClass().add(Styles.STRONG);
-        VBox card = new VBox(OFFER_GAP, head, buttons);
+        VBox card = new VBox(PanelParts.label(title, Styles.STRONG), buttons);
         card.setId("offer");
         card.setPrefWidth(OFFER_WIDTH);
         card.getStyleClass().add(PanelStyles.FORM);
@@ -94,8 +85,9 @@ public final class FaultForms {
     /// Delivers a frame after a while.
     void delayFrame(Held frame, Node button) {
         AddForm form = new AddForm("delay-frame", FrameText.title(frame), say("Delay"));
-        Spinner<Integer> ms =
-                form.number("ms", say("Delay, ms"), 1, Fault.DELAY_MS_MAX, FRAME_DELAY_MS);
+        NumberField ms = new NumberField();
+        ms.offer(1, Fault.DELAY_MS_MAX, FRAME_DELAY_MS);
+        form.add("ms", say("Delay, ms"), ms);
         form.onSubmit(
                 Optional::empty, () -> submit(new Fault.DelayFrame(frame.frame(), ms.getValue())));
         popovers.show(button, form);
@@ -107,43 +99,19 @@ public final class FaultForms {
     void slowDisk(NodeView node, Node button) {
         int now = node.faults().slowDiskMs();
         AddForm form = new AddForm("slow-disk", say("Disk of %s", nameOf(node)), say("Slow down"));
-        Spinner<Integer> ms =
-                form.number(
-                        "ms",
-                        say("Time per write, ms"),
-                        1,
-                        Fault.DELAY_MS_MAX,
-                        now > 0 ? now : SLOW_DISK_MS);
+        NumberField ms = new NumberField();
+        ms.offer(1, Fault.DELAY_MS_MAX, now > 0 ? now : SLOW_DISK_MS);
+        form.add("ms", say("Time per write, ms"), ms);
         form.onSubmit(Optional::empty, () -> submit(new Fault.SlowDisk(node.id(), ms.getValue())));
         popovers.show(button, form);
     }
 
     /// Sets a node's clock ahead, or behind.
     void clock(NodeView node, Node button) {
-        AddForm form = new AddForm("clock", say("Clock of %s", nameOf(node)), say("Set ahead"));
-        int most = (int) (Fault.SKEW_MS_MAX / SECOND_MS);
-        Spinner<Integer> seconds = form.number("seconds", say("Difference, s"), 1, most, SKEW_S);
-        form.onSubmit(Optional::empty, () -> submit(skew(node, seconds.getValue())));
-        form.addButton(
-                "behind",
-                say("Set behind"),
-                say("Its clock waits until the others catch up; it never runs backwards"),
-                Optional::empty,
-                () -> submit(skew(node, -seconds.getValue())));
-        form.addButton(
-                "right",
-                say("Reset"),
-                say("Set it to the cluster's time"),
-                () ->
-                        node.faults().skewMs() == 0
-                                ? Optional.of(say("It already shows the cluster's time."))
-                                : Optional.empty(),
-                () -> submit(skew(node, 0)));
-        popovers.show(button, form);
-    }
-
-    private static Fault skew(NodeView node, int seconds) {
-        return new Fault.Skew(node.id(), seconds * SECOND_MS);
+        String title = say("Clock of %s", nameOf(node));
+        boolean isRight = node.faults().skewMs() == 0;
+        popovers.show(
+                button, new ClockForm(title, isRight, ms -> submit(new Fault.Skew(node.id(), ms))));
     }
 
     /// Corrupts the newest batch in one of a node's logs.
@@ -157,12 +125,9 @@ public final class FaultForms {
                         "corrupt",
                         say("Disk of %s", nameOf(node)),
                         say("Corrupt the newest batch"));
-        ComboBox<String> log =
-                form.choice(
-                        "log",
-                        say("Partition"),
-                        logs.stream().map(TopicPartition::toString).toList(),
-                        logs.getFirst().toString());
+        ChoiceField log = new ChoiceField();
+        log.offer(logs.stream().map(TopicPartition::toString).toList(), logs.getFirst().toString());
+        form.add("log", say("Partition"), log);
         form.onSubmit(
                 Optional::empty,
                 () -> {

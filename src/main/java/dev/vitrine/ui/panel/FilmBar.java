@@ -5,16 +5,15 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
+import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 
-import javafx.geometry.Pos;
+import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
-import javafx.scene.control.Tooltip;
-import javafx.scene.layout.Region;
 import javafx.util.StringConverter;
 
 import org.jspecify.annotations.Nullable;
@@ -25,10 +24,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Chooses the span of the run that is exported as pictures, and shows the progress.
+@SuppressWarnings("NullAway.Init")
 public final class FilmBar extends ResponsiveRow implements HiddenParts {
     private static final long LATELY_MS = 10_000;
-    private static final double GAP = 6;
-    private static final double PROGRESS_WIDTH = 240;
 
     private static final List<Integer> PER_SECOND = List.of(1, 2, 5, 10, 20);
     private static final int PER_SECOND_FIRST = 5;
@@ -38,121 +36,61 @@ public final class FilmBar extends ResponsiveRow implements HiddenParts {
 
     private static final int HEIGHT_FIRST = 720;
 
+    @FXML private Button from;
+    @FXML private Label span;
+    @FXML private Button to;
+    @FXML private Button lately;
+    @FXML private ComboBox<FilmKind> kind;
+    @FXML private ComboBox<Integer> perSecond;
+    @FXML private ComboBox<Integer> size;
+    @FXML private Label count;
+    @FXML private Button save;
+    @FXML private Button close;
+    @FXML private Label making;
+    @FXML private ProgressBar progress;
+    @FXML private Button stop;
     private final TimeBar time;
-    private final Label span = new Label();
-    private final Label count = new Label();
-    private final ComboBox<FilmKind> kind;
-    private final ComboBox<Integer> perSecond;
-    private final ComboBox<Integer> height;
-    private final List<Node> form;
-    private final ProgressBar progress = new ProgressBar();
-    private final Label making = new Label();
-    private final Button stop = new Button(say("Stop"));
+    private final Consumer<FilmPlan> onSave;
+    private final Runnable onStop;
+
+    /// The controls that choose; empty until the bar is first opened.
+    private List<Node> form = List.of();
+
     private long fromMs;
     private long toMs;
 
     /// @param time its slider sets the start and the end
-    /// @param film starts an export
-    /// @param stop stops the export
-    public FilmBar(TimeBar time, Consumer<FilmPlan> film, Runnable stop) {
+    /// @param onSave starts an export
+    /// @param onStop stops the export
+    public FilmBar(TimeBar time, Consumer<FilmPlan> onSave, Runnable onStop) {
         this.time = time;
+        this.onSave = onSave;
+        this.onStop = onStop;
         setId("film");
-        getStyleClass().add("v-time");
-        setAlignment(Pos.CENTER_LEFT);
-        setSpacing(GAP);
-        setVisible(false);
-        managedProperty().bind(visibleProperty());
-        span.setId("film-span");
-        span.getStyleClass().add(Styles.MONO);
-        span.setMinWidth(USE_PREF_SIZE);
-        count.setId("film-count");
-        count.setMinWidth(USE_PREF_SIZE);
-        kind =
-                choice(
-                        "kind",
-                        say("File format"),
-                        List.of(FilmKind.values()),
-                        FilmKind.GIF,
-                        FilmKind::text);
-        perSecond =
-                choice(
-                        "pace",
-                        say("Pictures per second"),
-                        PER_SECOND,
-                        PER_SECOND_FIRST,
-                        each -> say("%s a second", each));
-        height =
-                choice(
-                        "size",
-                        say("Size of each picture in pixels"),
-                        WIDTHS.keySet().stream().sorted().toList(),
-                        HEIGHT_FIRST,
-                        each -> WIDTHS.get(each) + " × " + each);
-        Button save =
-                button(
-                        "save",
-                        say("Save…"),
-                        say("Make the pictures and save them"),
-                        () -> film.accept(plan()));
-        save.getStyleClass().add(Styles.PRIMARY);
-        Button close =
-                PanelParts.iconButton(PanelIcon.CROSS, say("Close without saving"), this::close);
-        close.setId("film-close");
-        Button lately =
-                button(
-                        "lately",
-                        say("Last 10 s"),
-                        say("The ten seconds before the moment that is shown"),
-                        this::lately);
-        form =
-                List.of(
-                        button(
-                                "from",
-                                say("From here"),
-                                say("Start with the moment that is shown"),
-                                () -> choose(here(), Math.max(here(), toMs))),
-                        span,
-                        button(
-                                "to",
-                                say("To here"),
-                                say("End with the moment that is shown"),
-                                () -> choose(Math.min(fromMs, here()), here())),
-                        lately,
-                        kind,
-                        perSecond,
-                        height,
-                        count,
-                        PanelParts.gap(),
-                        save,
-                        close);
-        progress.setPrefWidth(PROGRESS_WIDTH);
-        this.stop.setId("film-stop");
-        this.stop.setOnAction(event -> stop.run());
-        getChildren().setAll(form);
-        setSteps(List.of(tight -> show(lately, !tight), tight -> show(height, !tight)));
+        PanelParts.show(this, false);
         time.onAnotherRun(this::lately);
     }
 
-    private static void show(Node node, boolean visible) {
-        node.setVisible(visible);
-        node.setManaged(visible);
+    private void load() {
+        Fxml.load("film-bar.fxml", this);
+        form = List.copyOf(getChildren());
+        offer(kind, List.of(FilmKind.values()), FilmKind.GIF, FilmKind::text);
+        offer(perSecond, PER_SECOND, PER_SECOND_FIRST, each -> say("%s a second", each));
+        List<Integer> heights = WIDTHS.keySet().stream().sorted().toList();
+        offer(size, heights, HEIGHT_FIRST, each -> WIDTHS.get(each) + " × " + each);
+        from.setOnAction(event -> choose(here(), Math.max(here(), toMs)));
+        to.setOnAction(event -> choose(Math.min(fromMs, here()), here()));
+        lately.setOnAction(event -> lately());
+        close.setOnAction(event -> close());
+        save.setOnAction(event -> onSave.accept(plan()));
+        stop.setOnAction(event -> onStop.run());
+        setSteps(
+                List.of(
+                        tight -> PanelParts.show(lately, !tight),
+                        tight -> PanelParts.show(size, !tight)));
     }
 
-    private static Button button(String name, String text, String tip, Runnable action) {
-        Button button = new Button(text);
-        button.setId("film-" + name);
-        button.setTooltip(new Tooltip(tip));
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(event -> action.run());
-        return button;
-    }
-
-    private <T> ComboBox<T> choice(
-            String name, String tip, List<T> choices, T first, Function<T, String> text) {
-        ComboBox<T> field = new ComboBox<>();
-        field.setId("film-" + name);
-        field.setTooltip(new Tooltip(tip));
-        field.setAccessibleText(tip);
+    private <T> void offer(ComboBox<T> field, List<T> choices, T first, Function<T, String> text) {
         field.setConverter(
                 new StringConverter<>() {
                     @Override
@@ -167,19 +105,20 @@ public final class FilmBar extends ResponsiveRow implements HiddenParts {
                 });
         field.getItems().setAll(choices);
         field.setValue(first);
-        field.setMinWidth(USE_PREF_SIZE);
         field.setOnAction(event -> show());
-        return field;
     }
 
     /// Opens with the last ten seconds.
     public void open() {
-        setVisible(true);
+        if (form.isEmpty()) {
+            load();
+        }
+        PanelParts.show(this, true);
         lately();
     }
 
     private void close() {
-        setVisible(false);
+        PanelParts.show(this, false);
         time.markSpan(0, 0);
     }
 
@@ -191,14 +130,14 @@ public final class FilmBar extends ResponsiveRow implements HiddenParts {
         choose(Math.max(time.state().firstMs(), here() - LATELY_MS), here());
     }
 
-    private void choose(long from, long to) {
-        fromMs = from;
-        toMs = to;
+    private void choose(long fromMs, long toMs) {
+        this.fromMs = fromMs;
+        this.toMs = toMs;
         show();
     }
 
     private FilmPlan plan() {
-        int high = height.getValue();
+        int high = size.getValue();
         return new FilmPlan(
                 fromMs,
                 toMs,
@@ -236,8 +175,8 @@ public final class FilmBar extends ResponsiveRow implements HiddenParts {
 
     /// Shows all texts with values again, in another language.
     public void renew() {
-        for (ComboBox<?> choice : List.of(kind, perSecond, height)) {
-            renew(choice);
+        if (!form.isEmpty()) {
+            List.of(kind, perSecond, size).forEach(FilmBar::renew);
         }
         if (isVisible() && !getChildren().contains(stop)) {
             show();

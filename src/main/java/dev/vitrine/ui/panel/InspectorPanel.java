@@ -1,7 +1,5 @@
 package dev.vitrine.ui.panel;
 
-import static dev.vitrine.text.Texts.say;
-
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
@@ -13,6 +11,7 @@ import dev.vitrine.ui.model.ConfigWarnings;
 import dev.vitrine.ui.model.Inspection;
 import dev.vitrine.ui.model.Inspection.Table;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.logs.CompactLogsView;
@@ -21,25 +20,25 @@ import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.TransactionCall;
 
 import javafx.application.Platform;
+import javafx.fxml.FXML;
 import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /// The details of the selected item.
+@SuppressWarnings("NullAway.Init")
 public final class InspectorPanel extends VBox {
-    private static final double WIDTH = 314;
-
     /// Extra space above a part with another subject.
     private static final double PART_GAP = 14;
 
@@ -80,21 +79,19 @@ public final class InspectorPanel extends VBox {
         CompletableFuture<List<RecordRow>> newest(TopicPartition id);
     }
 
+    @FXML private Label kind;
+    @FXML private Label title;
+    @FXML private FlowPane findings;
+    @FXML private VBox replicas;
+    @FXML private VBox tables;
     private final WindowModel model;
     private final Actions actions;
     private final FaultForms forms;
-    private final Label kind = PanelParts.heading("");
-    private final Label title = new Label();
     private final DetailGrid details = new DetailGrid();
     private final ActionButtons buttons;
-    private final Label replicasHeading = PanelParts.heading(say("replicas, aligned by offset"));
     private final DrawingView microscope;
-    private final FlowPane findings = new FlowPane(6, 6);
     private final SettingsPart settings;
-    private final VBox replicas = new VBox(12);
-    private final VBox tables = new VBox();
     private final RecordsPart records;
-    private final VBox column = new VBox();
 
     /// @param forms for faults that need input
     public InspectorPanel(WindowModel model, Actions actions, FaultForms forms) {
@@ -108,33 +105,14 @@ public final class InspectorPanel extends VBox {
                         new CompactLogsView(actions.logs(), this::redrawLogs),
                         CompactLogsView.GROUND_INK);
         settings = new SettingsPart(actions);
-        findings.setId("findings");
-        setId("inspector");
-        microscope.setId("inspector-microscope");
+        Map<String, Node> parts = new HashMap<>(Map.of("buttons", buttons, "details", details));
+        parts.putAll(Map.of("microscope", microscope, "records", records, "settings", settings));
+        Fxml.load("inspector.fxml", this, parts);
         microscope.selectionProperty().bindBidirectional(model.selectionProperty());
         model.marksProperty().subscribe(microscope::setMarks);
-        getStyleClass().addAll(Styles.PANEL, Styles.RIGHT, PanelStyles.SEPARATE);
-        setMinWidth(WIDTH);
-        setPrefWidth(WIDTH);
-        setMaxWidth(WIDTH);
-        title.getStyleClass().add(Styles.TITLE);
-        title.setId("inspector-title");
-        title.setWrapText(true);
-        tables.setSpacing(18);
-        column.setSpacing(12);
-        replicas.getChildren().addAll(replicasHeading, microscope, records);
-        // The details change their height. The buttons are above them, so that they don't move away
-        // from the mouse.
-        column.getChildren().addAll(title, buttons, details, findings, replicas, tables, settings);
         for (Node part : List.of(replicas, tables, settings)) {
             VBox.setMargin(part, new Insets(PART_GAP, 0, 0, 0));
         }
-        ScrollPane scroll = new ScrollPane(column);
-        scroll.setFitToWidth(true);
-        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        scroll.getStyleClass().add(PanelStyles.QUIET);
-        VBox.setVgrow(scroll, Priority.ALWAYS);
-        getChildren().setAll(kind, scroll);
         model.inspectionProperty().subscribe(this::show);
     }
 
@@ -168,17 +146,12 @@ public final class InspectorPanel extends VBox {
         showFindings(inspection.findings());
         Owner owner = ownerShown();
         settings.show(owner);
-        place(findings, !inspection.findings().isEmpty());
-        place(buttons, !buttons.getChildren().isEmpty());
-        place(replicas, partition != null);
-        place(tables, !inspection.tables().isEmpty());
-        place(settings, owner != null);
-    }
-
-    /// Hides a part without removing it. Removing could take the focus from another part.
-    private static void place(Node part, boolean shown) {
-        part.setVisible(shown);
-        part.setManaged(shown);
+        // Removing a part could take the focus from another one.
+        PanelParts.show(findings, !inspection.findings().isEmpty());
+        PanelParts.show(buttons, !buttons.getChildren().isEmpty());
+        PanelParts.show(replicas, partition != null);
+        PanelParts.show(tables, !inspection.tables().isEmpty());
+        PanelParts.show(settings, owner != null);
     }
 
     /// Whose settings can be read. A broker must be running to answer.
@@ -200,8 +173,7 @@ public final class InspectorPanel extends VBox {
         findings.setUserData(found);
         findings.getChildren().clear();
         for (ConfigWarnings.Finding finding : found) {
-            Label chip = new Label(finding.text());
-            chip.getStyleClass().addAll(Styles.CHIP, Styles.WARNING);
+            Label chip = PanelParts.label(finding.text(), Styles.CHIP, Styles.WARNING);
             chip.setTooltip(new Tooltip(finding.consequence()));
             chip.setAccessibleText(finding.text() + ". " + finding.consequence());
             findings.getChildren().add(chip);

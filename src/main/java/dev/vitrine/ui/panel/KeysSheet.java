@@ -5,8 +5,10 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.lecture.LectureKeys;
+import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 
+import javafx.fxml.FXML;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
@@ -18,12 +20,11 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// All keyboard shortcuts. A click or Esc closes the page.
-public final class KeysSheet extends Sheet {
-    private static final double WIDTH = 868;
+/// All keyboard shortcuts.
+@SuppressWarnings("NullAway.Init")
+public final class KeysSheet extends VBox {
     private static final double KEYS_WIDTH = 126;
     private static final int LECTURE_COLUMNS = 3;
-    private static final double COLUMN_GAP = 24;
     private static final double ROW_GAP = 8;
 
     /// @param keys two spaces separate alternatives
@@ -80,70 +81,33 @@ public final class KeysSheet extends Sheet {
                     new Row("M", english("hide or show the metrics")),
                     new Row("?  F1", english("hide or show this page")));
 
-    private final VBox inWindow = new VBox(ROW_GAP);
+    @FXML private VBox inWindow;
+    @FXML private FlowPane columns;
+    @FXML private GridPane inLecture;
+    @FXML private Label onMac;
 
-    public KeysSheet() {
-        this(new VBox(ROW_GAP));
-    }
-
-    private KeysSheet(VBox page) {
-        super("keys-sheet", say("Keyboard shortcuts"), page);
-        setOnMouseClicked(event -> setVisible(false));
-        Label heading = new Label(say("In a lecture"));
-        heading.getStyleClass().add(Styles.STRONG);
-        inWindow.setId("window-keys");
-        inWindow.getChildren().setAll(columns(), heading);
-        inWindow.managedProperty().bind(inWindow.visibleProperty());
-        page.getChildren().setAll(inWindow, lecture());
-        if (OperatingSystem.isMac()) {
-            Label fn =
-                    new Label(
-                            say(
-                                    "On a MacBook, hold fn for F1 to F10. Home is fn ←, and End is"
-                                            + " fn →."));
-            fn.getStyleClass().add(Styles.MUTED);
-            page.getChildren().add(fn);
+    /// @param isLecture during a lecture only its keys work, and are shown in larger letters
+    public KeysSheet(boolean isLecture) {
+        Fxml.load("keys-sheet.fxml", this);
+        PanelParts.show(inWindow, !isLecture);
+        PanelParts.show(onMac, OperatingSystem.isMac());
+        if (isLecture) {
+            getStyleClass().add(PanelStyles.LARGE_KEYS);
         }
-    }
-
-    private static GridPane lecture() {
-        GridPane grid = new GridPane(COLUMN_GAP, ROW_GAP);
+        int half = (ROWS.size() + 1) / 2;
+        columns.getChildren().add(grid(ROWS.subList(0, half)));
+        columns.getChildren().add(grid(ROWS.subList(half, ROWS.size())));
         int rows = Math.ceilDiv(LectureKeys.ROWS.size(), LECTURE_COLUMNS);
         for (int i = 0; i < LectureKeys.ROWS.size(); i++) {
             LectureKeys.Row row = LectureKeys.ROWS.get(i);
             HBox line = new HBox(ROW_GAP, key(row.keys()), new Label(say(row.does())));
             line.setAlignment(Pos.CENTER_LEFT);
-            grid.add(line, i / rows, i % rows);
+            inLecture.add(line, i / rows, i % rows);
         }
-        return grid;
-    }
-
-    /// During a lecture only its keys work. They are shown in larger letters.
-    public void setLecture(boolean isLecture) {
-        inWindow.setVisible(!isLecture);
-        getStyleClass().remove(PanelStyles.LARGE_KEYS);
-        if (isLecture) {
-            getStyleClass().add(PanelStyles.LARGE_KEYS);
-        }
-    }
-
-    /// Two columns if they fit.
-    private static FlowPane columns() {
-        int half = (ROWS.size() + 1) / 2;
-        FlowPane columns =
-                new FlowPane(
-                        COLUMN_GAP,
-                        ROW_GAP,
-                        grid(ROWS.subList(0, half)),
-                        grid(ROWS.subList(half, ROWS.size())));
-        columns.setPrefWrapLength(WIDTH);
-        return columns;
     }
 
     private static GridPane grid(List<Row> rows) {
-        GridPane grid = new GridPane();
-        grid.setHgap(18);
-        grid.setVgap(ROW_GAP);
+        GridPane grid = new GridPane(18, ROW_GAP);
         grid.getColumnConstraints().setAll(new ColumnConstraints(KEYS_WIDTH));
         for (int i = 0; i < rows.size(); i++) {
             Row row = rows.get(i);
@@ -156,8 +120,7 @@ public final class KeysSheet extends Sheet {
     }
 
     private static Label key(String keys) {
-        Label key = new Label(say(keys));
-        key.getStyleClass().addAll(PanelStyles.KEY, Styles.MONO);
+        Label key = PanelParts.label(say(keys), PanelStyles.KEY, Styles.MONO);
         key.setMinWidth(Region.USE_PREF_SIZE);
         return key;
     }

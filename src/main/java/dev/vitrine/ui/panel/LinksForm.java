@@ -8,14 +8,14 @@ import dev.vitrine.fault.Route;
 import dev.vitrine.projection.snapshot.FaultText;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 
+import javafx.fxml.FXML;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.Spinner;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -26,11 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// The form for network faults, with a list of the active ones. It stays open for the next fault.
-final class LinksForm extends VBox {
+@SuppressWarnings("NullAway.Init")
+final class LinksForm extends AddForm {
     private static final String ANY = "any";
     private static final int DELAY_MS = 200;
 
@@ -40,15 +39,17 @@ final class LinksForm extends VBox {
     /// Faults that are listed; more are only counted.
     private static final int LISTED_MAX = 8;
 
-    private final AddForm form = new AddForm("links", say("Network faults"), say("Hold"));
-    private final ComboBox<String> from;
-    private final ComboBox<String> to;
-    private final ComboBox<String> api;
-    private final Spinner<Integer> least;
-    private final Spinner<Integer> most;
+    @FXML private ChoiceField from;
+    @FXML private ChoiceField to;
+    @FXML private ChoiceField api;
+    @FXML private NumberField least;
+    @FXML private NumberField most;
+    @FXML private Button delay;
+    @FXML private Button drop;
+    @FXML private Button cut;
+    @FXML private Button cutOneWay;
     private final VBox list = new VBox(6);
     private final WindowModel model;
-    private final Consumer<Fault> action;
     private final Consumer<Fault> end;
 
     /// @param route the initial values of the fields
@@ -56,47 +57,27 @@ final class LinksForm extends VBox {
     /// @param action applies a fault
     /// @param end ends an active fault
     LinksForm(Route route, WindowModel model, Consumer<Fault> action, Consumer<Fault> end) {
+        super("links", say("Network faults"), say("Hold"));
         this.model = model;
-        this.action = action;
         this.end = end;
+        Fxml.load("links-form.fxml", this);
+        arrange();
+        getChildren().add(list);
         List<String> apis = new ArrayList<>(List.of(ANY));
         apis.addAll(Fault.apiNames());
-        from = form.choice("from", say("From"), this::ends, route.from().text());
-        to = form.choice("to", say("To"), this::ends, route.to().text());
-        api = form.choice("api", "API", apis, route.api().isEmpty() ? ANY : route.api());
-        least = form.number("ms-min", say("Minimum delay, ms"), 0, Fault.DELAY_MS_MAX, DELAY_MS);
-        most = form.number("ms-max", say("Maximum delay, ms"), 0, Fault.DELAY_MS_MAX, DELAY_MS);
-        form.onSubmit(this::wrongEnds, () -> action.accept(new Fault.Hold(route())));
-        addButton(
-                "delay",
-                say("Delay"),
-                say("Each message arrives this much later"),
+        from.offer(this::ends, route.from().text());
+        to.offer(this::ends, route.to().text());
+        api.offer(apis, route.api().isEmpty() ? ANY : route.api());
+        least.offer(0, Fault.DELAY_MS_MAX, DELAY_MS);
+        most.offer(0, Fault.DELAY_MS_MAX, DELAY_MS);
+        onSubmit(this::wrongEnds, () -> action.accept(new Fault.Hold(route())));
+        onPress(
+                delay,
                 this::wrongDelay,
-                r -> new Fault.Delay(r, least.getValue(), most.getValue()));
-        addButton(
-                "drop",
-                say("Drop"),
-                say("Each message is lost, and its connection breaks"),
-                this::wrongEnds,
-                Fault.Drop::new);
-        addButton(
-                "cut",
-                say("Cut"),
-                say("No message gets through in either direction"),
-                this::wrongCut,
-                r -> new Fault.Cut(r.from(), r.to(), false));
-        addButton(
-                "cut-one-way",
-                say("Cut one way"),
-                say("No message gets through in this direction"),
-                this::wrongCut,
-                r -> new Fault.Cut(r.from(), r.to(), true));
-        setId("links-form");
-        setSpacing(0);
-        getStyleClass().add(PanelStyles.FORM);
-        form.getStyleClass().remove(PanelStyles.FORM);
-        form.setSpacing(12);
-        getChildren().setAll(form, list);
+                () -> action.accept(new Fault.Delay(route(), least.getValue(), most.getValue())));
+        onPress(drop, this::wrongEnds, () -> action.accept(new Fault.Drop(route())));
+        onPress(cut, this::wrongCut, () -> action.accept(cut(false)));
+        onPress(cutOneWay, this::wrongCut, () -> action.accept(cut(true)));
         Subscription listed = model.faultsProperty().subscribe(this::show);
         // A closed form is never shown again.
         sceneProperty()
@@ -105,19 +86,6 @@ final class LinksForm extends VBox {
                         listed.unsubscribe();
                     }
                 });
-    }
-
-    private void addButton(
-            String name,
-            String text,
-            String tip,
-            Supplier<Optional<String>> check,
-            Function<Route, Fault> fault) {
-        form.addButton(name, text, tip, check, () -> action.accept(fault.apply(route())));
-    }
-
-    Node firstField() {
-        return from;
     }
 
     // ---- what the fields say -------------------------------------------------------------------
@@ -129,6 +97,10 @@ final class LinksForm extends VBox {
                 LinkEnd.parse(from.getValue()),
                 LinkEnd.parse(to.getValue()),
                 false);
+    }
+
+    private Fault cut(boolean oneWay) {
+        return new Fault.Cut(route().from(), route().to(), oneWay);
     }
 
     /// Connected clients are listed by name, if a fault can name them.
@@ -181,16 +153,12 @@ final class LinksForm extends VBox {
     }
 
     private static Label muted(String text) {
-        Label label = new Label(text);
-        label.getStyleClass().add(Styles.MUTED);
-        return label;
+        return PanelParts.label(text, Styles.MUTED);
     }
 
     private Node line(int index, Fault fault) {
         String effect = say(FaultText.in(model.snapshot()).of(fault));
-        Label text = new Label(effect);
-        text.setWrapText(true);
-        text.setMinHeight(Region.USE_PREF_SIZE);
+        Label text = PanelParts.text(effect);
         text.setPrefWidth(EFFECT_WIDTH);
         text.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(text, Priority.ALWAYS);

@@ -4,6 +4,7 @@ import dev.vitrine.ui.theme.Styles;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Control;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
@@ -15,7 +16,7 @@ import javafx.scene.layout.Region;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/// Controls that several panels use.
+/// Controls that several panels use. The setters are for FXML: `PanelParts.tip="%Close"`.
 public final class PanelParts {
     /// The property of a control that gives its text.
     public static final String LIVE = "vitrine-text";
@@ -30,11 +31,48 @@ public final class PanelParts {
     /// Its accessible text is the text in normal letters. To change it, set that.
     public static Label heading(String text) {
         Label heading = new Label();
+        setHeading(heading, text);
+        return heading;
+    }
+
+    public static void setHeading(Label heading, String text) {
         heading.setAccessibleText(text);
         heading.textProperty()
                 .bind(heading.accessibleTextProperty().orElse("").map(PanelParts::capitals));
         heading.getStyleClass().add(Styles.HEADING);
-        return heading;
+    }
+
+    public static void setTip(Node node, String text) {
+        if (node instanceof Control control) {
+            control.setTooltip(new Tooltip(text));
+        } else {
+            Tooltip.install(node, new Tooltip(text));
+        }
+    }
+
+    /// One text for the tooltip and for screen readers.
+    public static void setAccessibleTip(Node node, String text) {
+        setTip(node, text);
+        node.setAccessibleText(text);
+    }
+
+    /// @param name of a [PanelIcon]
+    public static void setIcon(Button button, String name) {
+        button.setGraphic(PanelIcon.valueOf(name).node());
+        button.getStyleClass().add(Styles.ICON);
+    }
+
+    /// Shows a node, or hides it and frees its space.
+    public static void show(Node node, boolean shown) {
+        node.setVisible(shown);
+        node.setManaged(shown);
+    }
+
+    /// Text in one line.
+    static Label label(String text, String... styles) {
+        Label label = new Label(text);
+        label.getStyleClass().addAll(styles);
+        return label;
     }
 
     /// Text that wraps.
@@ -83,10 +121,8 @@ public final class PanelParts {
     /// @param text what it does, for the tooltip and screen readers
     public static Button iconButton(PanelIcon icon, String text, Runnable action) {
         Button button = new Button();
-        button.setGraphic(icon.node());
-        button.getStyleClass().add(Styles.ICON);
-        button.setAccessibleText(text);
-        button.setTooltip(new Tooltip(text));
+        setIcon(button, icon.name());
+        setAccessibleTip(button, text);
         button.setOnAction(event -> action.run());
         return button;
     }

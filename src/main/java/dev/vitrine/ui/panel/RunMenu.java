@@ -10,52 +10,30 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.Region;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 
 /// The menu for runs: switch to another one, save or export the shown one.
-final class RunMenu extends MenuButton {
+public final class RunMenu extends MenuButton {
     private static final String MEANS = english("Switch, save or open a run");
     private static final String IS_FULL =
             english("This run has reached its size limit. New events are not recorded.");
 
-    private final IntConsumer look;
     private final Tooltip tip = new Tooltip(say(MEANS));
 
     /// The runs and the separator below them.
     private final List<MenuItem> choices = new ArrayList<>();
 
-    /// @param look shows another run by its number
-    RunMenu(IntConsumer look) {
+    public RunMenu() {
         super(say("Run"));
-        this.look = look;
-        setId("time-run");
         setTooltip(tip);
-        setMinWidth(Region.USE_PREF_SIZE);
-    }
-
-    /// Adds an item at the end, for the shown run.
-    void offer(String id, String text, Runnable action) {
-        getItems().add(item(id, text, action));
-    }
-
-    /// Like [#offer], but before the other items.
-    void offerFirst(String id, String text, Runnable action) {
-        getItems().add(choices.size(), item(id, text, action));
-    }
-
-    private static MenuItem item(String id, String text, Runnable action) {
-        MenuItem item = new MenuItem(text);
-        item.setId(id);
-        item.setOnAction(event -> action.run());
-        return item;
     }
 
     /// @param full whether the shown run is no longer recorded
-    void show(List<Run> runs, boolean full) {
+    /// @param look shows another run by its number
+    void show(List<Run> runs, boolean full, IntConsumer look) {
         getItems().removeAll(choices);
         choices.clear();
         String name =

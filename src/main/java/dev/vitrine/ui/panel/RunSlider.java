@@ -56,7 +56,7 @@ public final class RunSlider extends Region {
     private long firstMs;
     private long lastMs;
 
-    RunSlider() {
+    public RunSlider() {
         slider.setTooltip(tip);
         getChildren().add(slider);
     }

@@ -5,10 +5,12 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.SettingRows;
+import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.Administrator.Setting;
 
+import javafx.fxml.FXML;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// The settings of the selected item, to read and to change. Enter changes a value. If the cluster
 /// rejects it, the error is shown and the old value returns.
+@SuppressWarnings("NullAway.Init")
 final class SettingsPart extends VBox {
     private static final double VALUE_WIDTH = 96;
 
@@ -40,11 +43,11 @@ final class SettingsPart extends VBox {
         CompletableFuture<?> set(Owner owner, Setting setting, @Nullable String value);
     }
 
+    @FXML private TextField filter;
+    @FXML private VBox rows;
+    @FXML private Label rejection;
+    @FXML private Label more;
     private final Actions actions;
-    private final TextField filter = new TextField();
-    private final VBox rows = new VBox(6);
-    private final Label rejection = new Label();
-    private final Label more = new Label();
     private @Nullable Owner owner;
     private List<Setting> settings = List.of();
 
@@ -86,19 +89,10 @@ final class SettingsPart extends VBox {
 
     SettingsPart(Actions actions) {
         this.actions = actions;
-        setId("settings");
-        setSpacing(8);
-        filter.setId("settings-filter");
-        filter.setPromptText(say("Find a setting: retention …"));
-        filter.setAccessibleText(say("Show only settings that contain this text"));
+        Fxml.load("settings.fxml", this);
         filter.textProperty().subscribe(this::fill);
-        rejection.setId("settings-refusal");
-        rejection.setWrapText(true);
-        rejection.getStyleClass().add(PanelStyles.REJECTION);
         rejection.managedProperty().bind(rejection.textProperty().isNotEmpty());
-        more.getStyleClass().add(Styles.MUTED);
         more.managedProperty().bind(more.textProperty().isNotEmpty());
-        getChildren().setAll(PanelParts.heading(say("settings")), filter, rejection, rows, more);
     }
 
     /// Whose settings a subject has; null for none.
@@ -184,8 +178,7 @@ final class SettingsPart extends VBox {
 
     private VBox row(Entry entry) {
         Setting setting = entry.setting;
-        Label name = new Label(setting.name());
-        name.getStyleClass().add(Styles.MONO);
+        Label name = PanelParts.label(setting.name(), Styles.MONO);
         name.setTooltip(new Tooltip(setting.documentation() + "\n" + source(setting)));
         name.setMinWidth(0);
         HBox line = new HBox(8, name, PanelParts.gap(), entry.field);

@@ -5,10 +5,10 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.TimeCommand.Goal;
 import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.theme.Styles;
+import dev.vitrine.ui.theme.Fxml;
 
+import javafx.fxml.FXML;
 import javafx.geometry.Bounds;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -17,10 +17,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.Slider;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Pane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
 
 import java.time.Instant;
@@ -41,22 +38,11 @@ import java.util.function.Consumer;
 ///
 /// While the past is shown, the buttons for the cluster are replaced by those for the past. The
 /// slider does not move.
+@SuppressWarnings("NullAway.Init")
 public final class TimeBar extends HBox {
     /// The speeds that can be chosen, as real seconds per second of the cluster.
     private static final List<Integer> SLOWDOWNS = List.of(1, 2, 5, 10, 20, 50, 100, 1_000);
 
-    /// Width of `00:41.8`, so that the bar does not move with the digits.
-    private static final double CLOCK_WIDTH = 54;
-
-    /// Width of `14:32:07`.
-    private static final double DATE_WIDTH = 62;
-
-    private static final double CLOCK_HEIGHT = 18;
-    private static final double CLOCK_BASELINE = 13;
-
-    private static final double STATE_WIDTH = 62;
-    private static final double BUTTON_WIDTH = 34;
-    private static final double GAP = 6;
     private static final double SPAN_HEIGHT = 3;
     private static final double SPAN_GAP = 4;
 
@@ -120,36 +106,40 @@ public final class TimeBar extends HBox {
             List<RunSlider.Trouble> troubles,
             long dateMs) {}
 
-    private final Actions actions;
-    private final Button pause;
-    private final Button step;
-    private final MenuButton goals = new MenuButton();
-    private final MenuButton pace = new MenuButton();
-    private final Button links = new Button(say("Network faults…"));
-    private final RunMenu run;
+    @FXML private HBox ofNow;
+    @FXML private Button pause;
+    @FXML private Button step;
+    @FXML private MenuButton goals;
+    @FXML private MenuButton pace;
+    @FXML private Button links;
+    @FXML private HBox ofThen;
+    @FXML private Button live;
+    @FXML private Button fork;
+    @FXML private RunSlider moments;
+    @FXML private Label state;
+    @FXML private RunMenu run;
+    @FXML private MenuItem saveActions;
+    @FXML private MenuItem save;
+    @FXML private MenuItem open;
+    @FXML private MenuItem events;
+    @FXML private MenuItem film;
 
-    /// The shown moment, and the length of the run.
-    private final Text then = new Text();
+    /// The shown moment, and its time of day.
+    @FXML private Text then;
 
-    private final Text clock = new Text();
+    @FXML private Text thenDate;
 
-    /// The current time of day, as in a client's log.
-    private final Text date = new Text();
+    /// The length of the run, and the current time of day.
+    @FXML private Text clock;
 
-    /// The time of day at the shown moment.
-    private final Text thenDate = new Text();
-
-    private final DateTimeFormatter dates;
-    private final HBox ofNow = new HBox(GAP);
-    private final HBox ofThen = new HBox(GAP);
-    private final RunSlider moments = new RunSlider();
-    private final Slider slider = moments.slider();
+    @FXML private Text date;
 
     /// Marks a span below the slider.
-    private final Region span = new Region();
+    @FXML private Region span;
 
-    private final Label state = new Label(say("LIVE"));
-    private final Button live;
+    private final Actions actions;
+    private final DateTimeFormatter dates;
+    private final Slider slider;
     private State shown =
             new State(true, 0, true, true, 0, 0, 0, true, List.of(), List.of(), List.of(), -1);
     private long spanFromMs;
@@ -163,108 +153,23 @@ public final class TimeBar extends HBox {
     public TimeBar(Actions actions, ZoneId zone) {
         dates = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(zone);
         this.actions = actions;
-        setId("time");
-        getStyleClass().add("v-time");
-        setAlignment(Pos.CENTER_LEFT);
-        setSpacing(GAP);
-        pause = PanelParts.iconButton(PanelIcon.PAUSE, say("Pause"), actions::togglePause);
-        step = PanelParts.iconButton(PanelIcon.STEP, say("Step"), actions::step);
-        live =
-                button(
-                        "time-live",
-                        say("Back to live"),
-                        say("Show the current state (Shift End)"),
-                        actions::goLive);
-        run = new RunMenu(actions::look);
-        run.offer("time-save", say("Save this run…"), actions::save);
-        run.offer("time-open", say("Open a run…"), actions::open);
-        run.offer("time-events", say("Export events as JSON…"), actions::exportEvents);
-        ofNow();
-        ofThen();
-        StackPane nowOrThen = new StackPane(ofNow, ofThen);
-        nowOrThen.setMinWidth(Region.USE_PREF_SIZE);
-        state.setId("time-state");
-        state.setMinWidth(STATE_WIDTH);
-        state.setAlignment(Pos.CENTER);
-        slider();
-        HBox.setHgrow(moments, Priority.ALWAYS);
-        span.setManaged(false);
-        span.setMouseTransparent(true);
-        span.getStyleClass().add("v-time-span");
-        getChildren()
-                .setAll(
-                        nowOrThen,
-                        moments,
-                        place("time-clock", clock),
-                        datePlace("time-date", date),
-                        state,
-                        run,
-                        span);
-    }
-
-    private void ofNow() {
-        pause.setId("time-pause");
-        pause.setMinWidth(BUTTON_WIDTH);
-        step.setId("time-step");
-        step.setMinWidth(BUTTON_WIDTH);
+        Fxml.load("time-bar.fxml", this);
+        slider = moments.slider();
+        pause.setOnAction(event -> actions.togglePause());
+        step.setOnAction(event -> actions.step());
+        live.setOnAction(event -> actions.goLive());
+        fork.setOnAction(event -> actions.fork());
+        save.setOnAction(event -> actions.save());
+        open.setOnAction(event -> actions.open());
+        events.setOnAction(event -> actions.exportEvents());
+        for (Text each : List.of(date, thenDate)) {
+            Region place = (Region) each.getParent();
+            each.visibleProperty()
+                    .bind(place.widthProperty().greaterThanOrEqualTo(place.maxWidthProperty()));
+        }
         goals();
         pace();
-        links.setId("time-links");
-        links.setTooltip(new Tooltip(say("Delay, drop or hold messages, or cut a connection")));
-        links.setMinWidth(Region.USE_PREF_SIZE);
-        ofNow.getChildren().setAll(pause, step, goals, pace, links);
-    }
-
-    private void ofThen() {
-        live.managedProperty().bind(live.visibleProperty());
-        Button fork =
-                button(
-                        "time-fork",
-                        say("Fork here"),
-                        say("Replay up to this moment, then continue differently (G)"),
-                        actions::fork);
-        ofThen.setAlignment(Pos.CENTER_LEFT);
-        ofThen.getChildren()
-                .setAll(
-                        live,
-                        fork,
-                        PanelParts.gap(),
-                        place("time-then", then),
-                        datePlace("time-then-date", thenDate));
-    }
-
-    private static Button button(String id, String words, String tip, Runnable action) {
-        Button button = new Button(words);
-        button.setId(id);
-        button.setTooltip(new Tooltip(tip));
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(event -> action.run());
-        return button;
-    }
-
-    /// Unmanaged, because it changes all the time and must not cause a layout.
-    private static Pane place(String id, Text time) {
-        time.setId(id);
-        time.getStyleClass().addAll(Styles.MONO, "v-time-clock");
-        time.setManaged(false);
-        time.setLayoutY(CLOCK_BASELINE);
-        Pane place = new Pane(time);
-        place.setMinSize(CLOCK_WIDTH, CLOCK_HEIGHT);
-        place.setMaxSize(CLOCK_WIDTH, CLOCK_HEIGHT);
-        return place;
-    }
-
-    /// The time of day is hidden first in a narrow window.
-    private static Pane datePlace(String id, Text date) {
-        Pane place = place(id, date);
-        place.setMinWidth(0);
-        place.setPrefWidth(DATE_WIDTH);
-        place.setMaxWidth(DATE_WIDTH);
-        date.visibleProperty().bind(place.widthProperty().greaterThanOrEqualTo(DATE_WIDTH));
-        Tooltip.install(
-                place,
-                new Tooltip(say("The time of day at that moment, as in the log of a client")));
-        return place;
+        slider();
     }
 
     /// @param form opens beside the given button
@@ -274,12 +179,12 @@ public final class TimeBar extends HBox {
 
     /// @param form lets the user choose a span to export as pictures
     public void onFilm(Runnable form) {
-        run.offer("time-film", say("Export as pictures or GIF…"), form);
+        film.setOnAction(event -> form.run());
     }
 
     /// @param save saves the user's actions as a lesson
     public void onSaveActions(Runnable save) {
-        run.offerFirst("time-save-deeds", say("Save my actions as a lesson…"), save);
+        saveActions.setOnAction(event -> save.run());
     }
 
     void onAnotherRun(Runnable listener) {
@@ -316,11 +221,6 @@ public final class TimeBar extends HBox {
     }
 
     private void goals() {
-        goals.setId("time-goals");
-        goals.setAccessibleText(say("Run until the next event of one kind"));
-        goals.setTooltip(new Tooltip(say("Run until the next event of one kind, then pause")));
-        goals.setMinWidth(Region.USE_PREF_SIZE);
-        goals.setText(say("Run until"));
         for (Goal goal : Goal.values()) {
             MenuItem item = new MenuItem(text(goal));
             item.setId("time-to-" + goal.name().toLowerCase(Locale.ROOT));
@@ -339,8 +239,6 @@ public final class TimeBar extends HBox {
     }
 
     private void pace() {
-        pace.setId("time-pace");
-        pace.setMinWidth(Region.USE_PREF_SIZE);
         for (int slowdown : SLOWDOWNS) {
             MenuItem item = new MenuItem(speed(slowdown));
             item.setId("time-pace-" + slowdown);
@@ -377,7 +275,7 @@ public final class TimeBar extends HBox {
         step.setDisable(!now.paused());
         ofNow.setVisible(!now.past());
         ofThen.setVisible(now.past());
-        live.setVisible(!now.over());
+        PanelParts.show(live, !now.over());
         if (now.slowdown() != shown.slowdown()) {
             pace.setText(speed(now.slowdown()));
         }
@@ -395,7 +293,7 @@ public final class TimeBar extends HBox {
         write(date, now.past() ? "" : day);
         write(thenDate, now.past() ? day : "");
         if (!now.runs().equals(shown.runs()) || now.full() != shown.full()) {
-            run.show(now.runs(), now.full());
+            run.show(now.runs(), now.full(), actions::look);
         }
         moments.show(now.marks(), now.troubles(), now.firstMs(), now.lastMs());
         follow(now);
@@ -413,7 +311,7 @@ public final class TimeBar extends HBox {
         pace();
         pace.setText(speed(shown.slowdown()));
         showPaused(shown.paused());
-        run.show(shown.runs(), shown.full());
+        run.show(shown.runs(), shown.full(), actions::look);
     }
 
     private static void write(Text place, String words) {

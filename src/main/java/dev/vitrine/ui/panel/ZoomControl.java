@@ -4,50 +4,31 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.ZoomLevel;
+import dev.vitrine.ui.theme.Fxml;
 
-import javafx.geometry.Pos;
+import javafx.fxml.FXML;
 import javafx.scene.control.Button;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 
 /// The stage's zoom level with buttons to change it.
+@SuppressWarnings("NullAway.Init")
 public final class ZoomControl extends HBox {
-    /// Width of the longest level, so that the buttons don't move.
-    private static final double LEVEL_WIDTH = 92;
-
+    @FXML private Button out;
+    @FXML private Button level;
+    @FXML private Button in;
     private final StageLayout stage;
     private final Runnable redraw;
-    private final Button level = new Button();
 
     /// @param redraw called when the level was changed here
     public ZoomControl(StageLayout stage, Runnable redraw) {
         this.stage = stage;
         this.redraw = redraw;
-        setId("zoom");
-        getStyleClass().add("v-zoom");
-        setAlignment(Pos.CENTER);
-        setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-        level.setId("zoom-level");
+        Fxml.load("zoom.fxml", this);
+        out.setOnAction(event -> zoom(-1));
         level.setOnAction(event -> zoom(0));
-        level.setTooltip(new Tooltip(say("Fit the zoom to the window")));
-        level.setMinWidth(LEVEL_WIDTH);
-        getChildren()
-                .setAll(
-                        button("zoom-out", "−", say("Zoom out: see more, with less detail"), -1),
-                        level,
-                        button("zoom-in", "+", say("Zoom in: see less, with more detail"), 1));
+        in.setOnAction(event -> zoom(1));
         show();
         stage.setOnZoom(this::show);
-    }
-
-    private Button button(String id, String sign, String text, int step) {
-        Button button = new Button(sign);
-        button.setId(id);
-        button.setAccessibleText(text);
-        button.setTooltip(new Tooltip(text));
-        button.setOnAction(event -> zoom(step));
-        return button;
     }
 
     /// Zooms in, with -1 out, with 0 to fit the window.

@@ -1,5 +1,5 @@
 /// The window's panels and forms: controls that show a model of `ui.model` and request actions.
-/// They do not know the cluster or its events.
+/// They do not know the cluster or its events. Their fixed structure is in FXML files.
 ///
 /// Where to start reading:
 ///
@@ -9,6 +9,6 @@
 /// 3. [TimeBar] controls time and the shown moment, with [RunSlider] and [RunMenu].
 /// 4. [Drawer] has the tabs below the stage; its first one is the [ActivityPanel].
 /// 5. [AddPopovers] and [FaultForms] open forms, which are an [AddForm] in a [Popover].
-/// 6. [Sheet] is a page over the window, such as [KeysSheet] and [AboutSheet].
+/// 6. A sheet is a page over the window, such as [KeysSheet] and [AboutSheet].
 /// 7. [PanelParts], [PanelStyles] and [PanelIcon] are shared by all of them.
 package dev.vitrine.ui.panel;

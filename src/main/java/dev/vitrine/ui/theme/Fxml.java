@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.Map;
 import java.util.ResourceBundle;
 
 /// Loads FXML files. An attribute such as `text="%Keep it"` is an English text, and is translated.
@@ -22,6 +23,11 @@ public final class Fxml {
     /// @param name of a file in the controller's package
     /// @param controller if it is a node, it is also the file's `fx:root`
     public static void load(String name, Object controller) {
+        load(name, controller, Map.of());
+    }
+
+    /// @param parts nodes that FXML cannot create, by their names in `fx:reference`
+    public static void load(String name, Object controller, Map<String, Node> parts) {
         URL file = controller.getClass().getResource(name);
         if (file == null) {
             throw new IllegalStateException("missing in the jar: " + name);
@@ -29,6 +35,7 @@ public final class Fxml {
         FXMLLoader loader = new FXMLLoader(file, new Translations());
         loader.setController(controller);
         loader.setRoot(controller instanceof Node ? controller : null);
+        loader.getNamespace().putAll(parts);
         try {
             loader.load();
         } catch (IOException e) {

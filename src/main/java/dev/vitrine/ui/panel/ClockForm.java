@@ -1,0 +1,39 @@
+package dev.vitrine.ui.panel;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.ui.theme.Fxml;
+
+import javafx.fxml.FXML;
+import javafx.scene.control.Button;
+
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/// The form that sets a node's clock ahead or behind.
+@SuppressWarnings("NullAway.Init")
+final class ClockForm extends AddForm {
+    private static final int SKEW_S = 5;
+    private static final long SECOND_MS = 1_000;
+
+    @FXML private NumberField seconds;
+    @FXML private Button behind;
+    @FXML private Button reset;
+
+    /// @param isRight whether the clock shows the cluster's time
+    /// @param skew receives how many milliseconds the clock should be ahead
+    ClockForm(String title, boolean isRight, LongConsumer skew) {
+        super("clock", title, say("Set ahead"));
+        Fxml.load("clock-form.fxml", this);
+        arrange();
+        seconds.offer(1, (int) (Fault.SKEW_MS_MAX / SECOND_MS), SKEW_S);
+        onSubmit(Optional::empty, () -> skew.accept(seconds.getValue() * SECOND_MS));
+        onPress(behind, Optional::empty, () -> skew.accept(-seconds.getValue() * SECOND_MS));
+        String already = say("It already shows the cluster's time.");
+        onPress(
+                reset,
+                () -> isRight ? Optional.of(already) : Optional.empty(),
+                () -> skew.accept(0));
+    }
+}

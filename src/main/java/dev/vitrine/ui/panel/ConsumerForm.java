@@ -1,0 +1,60 @@
+package dev.vitrine.ui.panel;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.workload.ConsumerPlan;
+
+import javafx.fxml.FXML;
+import javafx.scene.control.TextField;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/// The form for a new consumer, or for the settings of a running one.
+@SuppressWarnings("NullAway.Init")
+final class ConsumerForm extends AddForm {
+    @FXML private TextField name;
+    @FXML private TextField group;
+    @FXML private ChoiceField topic;
+    @FXML private ChoiceField protocol;
+    @FXML private ChoiceField assignor;
+    @FXML private ChoiceField isolation;
+    @FXML private ChoiceField commit;
+    @FXML private NumberField processing;
+    private final Supplier<List<String>> topics;
+
+    ConsumerForm(Forms.Consumer first, boolean isNew, Supplier<List<String>> topics) {
+        super(
+                isNew ? "add-consumer" : "change-consumer",
+                isNew ? say("New consumer") : first.name(),
+                say(isNew ? "Start consumer" : "Restart with these settings"));
+        this.topics = topics;
+        Fxml.load("consumer-form.fxml", this);
+        if (!isNew) {
+            getControls().removeAll(List.of(name, group, topic));
+        }
+        arrange();
+        name.setText(first.name());
+        topic.offer(topics, first.topic());
+        group.setText(first.group());
+        protocol.offer(Forms.PROTOCOLS, first.protocol());
+        assignor.offer(Forms.ASSIGNORS, first.assignor());
+        isolation.offer(Forms.ISOLATIONS, first.isolation());
+        commit.offer(Forms.Consumer.commits(), first.commit());
+        processing.offer(0, (int) ConsumerPlan.PROCESSING_MS_MAX, first.processingMs());
+    }
+
+    Forms.Consumer entered() {
+        return new Forms.Consumer(
+                name.getText().strip(),
+                group.getText().strip(),
+                topic.chosenOrFirst(topics.get()),
+                protocol.chosen(),
+                assignor.chosen(),
+                isolation.chosen(),
+                commit.chosen(),
+                processing.getValue());
+    }
+}

@@ -1,0 +1,38 @@
+package dev.vitrine.ui.panel;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.theme.Fxml;
+
+import javafx.fxml.FXML;
+import javafx.scene.control.TextField;
+
+/// The form for a new topic.
+@SuppressWarnings("NullAway.Init")
+final class TopicForm extends AddForm {
+    private static final int REPLICAS_MAX = 16;
+
+    @FXML private TextField name;
+    @FXML private NumberField partitions;
+    @FXML private NumberField replicas;
+    @FXML private NumberField inSync;
+
+    TopicForm(Forms.Topic first) {
+        super("add-topic", say("New topic"), say("Create topic"));
+        Fxml.load("topic-form.fxml", this);
+        arrange();
+        name.setText(first.name());
+        partitions.offer(1, Forms.PARTITIONS_MAX, first.partitions());
+        replicas.offer(1, REPLICAS_MAX, first.replicas());
+        inSync.offer(1, REPLICAS_MAX, first.minInSync());
+    }
+
+    Forms.Topic entered() {
+        return new Forms.Topic(
+                name.getText().strip(),
+                partitions.getValue(),
+                replicas.getValue(),
+                inSync.getValue());
+    }
+}
