@@ -274,7 +274,8 @@ final class TopBar implements RunTitle {
                                 say(
                                         "%s  %s → %s ms",
                                         each.setting(), each.productionMs(), each.ms(used)))
-                        .collect(Collectors.joining("\n", say("Kafka's default → here\n"), ""));
+                        .collect(
+                                Collectors.joining("\n", say("Kafka's default → here") + "\n", ""));
         timings.show(say("%s timings", used.word()), used.word(), table);
     }
 

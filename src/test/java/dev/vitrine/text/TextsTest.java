@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 final class TextsTest {
     private static final Path CODE = Path.of("src/main/java/dev/vitrine");
@@ -42,6 +43,14 @@ final class TextsTest {
 
     /// Names in recordings and lessons, which are compared but not shown.
     private static final Set<String> NAMES = Set.of("Produce", "first steps", " rec/s", "Vitrine");
+
+    /// A separator at an end, or a value that continues a word or another value. `v%s` is a
+    /// version.
+    private static final Pattern PART =
+            Pattern.compile("^([\\s,;:.·]|so )|\\s$|(?<! v)(?<=[a-z}])%[sd]|%[sd][a-z]");
+
+    /// The top bar's labels. Each stands before a number that has another style.
+    private static final Set<String> LABELS = Set.of("controller ", " · epoch ");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -123,6 +132,28 @@ final class TextsTest {
         assertThat(german.keySet().stream().filter(text -> !texts.containsKey(text)))
                 .as("translations in %s of texts that are gone", GERMAN)
                 .isEmpty();
+    }
+
+    /// A part of a sentence fixes the English order of words for all languages.
+    @Test
+    void everyTextIsWhole() throws IOException {
+        assertThat(texts().keySet().stream().filter(PART.asPredicate()))
+                .as("texts that continue another one; write the whole sentence as one template")
+                .isSubsetOf(LABELS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                " is killed",
+                ", but not now",
+                "rack ",
+                "so it waits",
+                "%s member%s",
+                "%s%s starts"
+            })
+    void partOfASentenceIsFound(String text) {
+        assertThat(text).containsPattern(PART);
     }
 
     @ParameterizedTest

@@ -6,16 +6,6 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.glossary.LinkedText;
-
-import javafx.scene.Node;
-import javafx.scene.Parent;
-import javafx.scene.control.Control;
-import javafx.scene.control.Labeled;
-import javafx.scene.control.TextInputControl;
-import javafx.scene.text.Text;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,43 +98,9 @@ final class LanguageTest {
             for (String tab : window.drawer().ids()) {
                 window.drawer().open(tab);
                 CannedWindow.show(window);
-                collect(window.scene().getRoot(), texts);
+                texts.addAll(ScreenTexts.all(window.scene().getRoot()));
             }
             return texts;
         });
-    }
-
-    private static void collect(Node node, List<String> texts) {
-        if (node instanceof LinkedText words) {
-            // Its links appear when the glossary has been read.
-            add(words.getText(), texts);
-            return;
-        }
-        add(node.getAccessibleText(), texts);
-        add(node.getAccessibleHelp(), texts);
-        if (node instanceof Control control && control.getTooltip() != null) {
-            add(control.getTooltip().getText(), texts);
-        }
-        switch (node) {
-            case Labeled labeled -> add(labeled.getText(), texts);
-            case TextInputControl input -> add(input.getPromptText(), texts);
-            case Text text -> add(text.getText(), texts);
-            case DrawingView drawing -> {
-                for (DrawnElement element : drawing.drawing().elements()) {
-                    add(element.text(), texts);
-                    add(element.tip(), texts);
-                }
-            }
-            default -> {}
-        }
-        if (node instanceof Parent parent) {
-            parent.getChildrenUnmodifiable().forEach(child -> collect(child, texts));
-        }
-    }
-
-    private static void add(String text, List<String> texts) {
-        if (text != null && !text.isBlank()) {
-            texts.add(text);
-        }
     }
 }

@@ -264,11 +264,9 @@ final class GroupCards {
         int members = group.members().size();
         long idle = group.members().stream().filter(each -> each.assignment().isEmpty()).count();
         String words =
-                say(
-                        "%s {member|members}%s%s",
-                        NumberFormats.grouped(members),
-                        idle == 0 ? "" : say(" · %s idle", NumberFormats.grouped(idle)),
-                        withLag ? say(" · lag %s", LagText.total(group.lags())) : "");
+                say("%s {member|members}", NumberFormats.grouped(members))
+                        + (idle == 0 ? "" : " · " + say("%s idle", NumberFormats.grouped(idle)))
+                        + (withLag ? " · " + say("lag %s", LagText.total(group.lags())) : "");
         double x = box.x() + PADDING + 1;
         String text = drawing.fit(words, box.right() - PADDING - x, TextStyle.BODY);
         double end = drawing.label(x, y, text, TextStyle.BODY, Ink.TEXT, ground);
@@ -361,7 +359,7 @@ final class GroupCards {
     private void foot(GroupView group, Box box, Tint ground) {
         double y = box.bottom() - FOOT / 2 + 1;
         double x = box.x() + PADDING + 1;
-        double end = drawing.label(x, y, say("lag "), TextStyle.BODY, Ink.MUTED, ground);
+        double end = drawing.label(x, y, say("lag") + " ", TextStyle.BODY, Ink.MUTED, ground);
         String lag = LagText.total(group.lags());
         end = drawing.label(end, y, lag, TextStyle.STRONG, Ink.TEXT, ground) + 10;
         if (!group.isLagKnown()) {

@@ -69,7 +69,7 @@ enum PartitionHealth {
         ReplicaView leaders = partition.log(partition.leader());
         long behind =
                 mine == null || leaders == null ? 0 : leaders.logEndOffset() - mine.logEndOffset();
-        return behind > 0 ? say(", %s behind", NumberFormats.grouped(behind)) : "";
+        return behind > 0 ? ", " + say("%s behind", NumberFormats.grouped(behind)) : "";
     }
 
     Ink ink() {
@@ -86,8 +86,7 @@ enum PartitionHealth {
         if (troubled == 0) {
             return "+ " + well;
         }
-        return say(
-                "+ %s unhealthy%s",
-                NumberFormats.grouped(troubled), healthy == 0 ? "" : " · " + well);
+        return say("+ %s unhealthy", NumberFormats.grouped(troubled))
+                + (healthy == 0 ? "" : " · " + well);
     }
 }

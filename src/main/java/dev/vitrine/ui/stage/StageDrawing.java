@@ -165,7 +165,7 @@ record StageDrawing(
         boolean someLeftOut = (!geometry.hasTrunks() && dots.draw(moving, input)) || sampled;
         if (!HeldFrames.summary(traffic, true).isEmpty()) {
             String more = geometry.hasTrunks() ? say(AS_WIDTH) : someLeftOut ? say(SAMPLED) : "";
-            frames(moving, geometry, traffic, someLeftOut ? say("sampled; ") : "", more);
+            frames(moving, geometry, traffic, someLeftOut ? say("sampled") + "; " : "", more);
         } else if (geometry.hasTrunks()) {
             if (!input.snapshot().clients().isEmpty()) {
                 note(moving, geometry, say("line width: requests/s"), say(AS_WIDTH));
@@ -206,9 +206,8 @@ record StageDrawing(
                         DrawnElement.Role.NOTE,
                         text,
                         "WAITING",
-                        say(
-                                "Waiting: %s\n%s%s",
-                                whole, say(DELIVERS), more.isEmpty() ? "" : "\n" + more),
+                        say("Waiting: %s\n%s", whole, say(DELIVERS))
+                                + (more.isEmpty() ? "" : "\n" + more),
                         new Box(box.x(), y - 8, Math.max(1, end - box.x()), 16)));
     }
 

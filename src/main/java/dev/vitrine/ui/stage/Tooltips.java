@@ -28,20 +28,20 @@ final class Tooltips {
     static String of(NodeView node, StageContent content) {
         Snapshot snapshot = content.snapshot();
         StringBuilder tip =
-                new StringBuilder(say(node.broker() ? "Broker " : "Controller ")).append(node.id());
-        tip.append(", ").append(state(node));
-        tip.append(say(" for ")).append(NumberFormats.duration(content.nowMs() - node.sinceMs()));
+                new StringBuilder(say(node.broker() ? "Broker %d" : "Controller %d", node.id()));
+        String time = NumberFormats.duration(content.nowMs() - node.sinceMs());
+        tip.append(", ").append(say("%s for %s", state(node), time));
         if (node.state() == NodeState.PAUSED) {
-            tip.append(say(": its connections stay open, but it answers nothing"));
+            tip.append(": " + say("its connections stay open, but it answers nothing"));
         }
         if (snapshot.controller().node() == node.id()) {
-            tip.append(say(", active controller, epoch ")).append(snapshot.controller().epoch());
+            tip.append(", " + say("active controller, epoch %s", snapshot.controller().epoch()));
         }
         if (node.fenced()) {
-            tip.append(say(", fenced: it cannot lead partitions"));
+            tip.append(", " + say("fenced: it cannot lead partitions"));
         }
         if (content.isLagging(node)) {
-            tip.append(say(", lagging: some of its replicas are out of sync"));
+            tip.append(", " + say("lagging: some of its replicas are out of sync"));
         }
         String faults = NodeBadges.of(node.faults()).text();
         if (!faults.isEmpty()) {
@@ -50,11 +50,11 @@ final class Tooltips {
         if (node.brokerPort() > 0) {
             tip.append(", 127.0.0.1:").append(node.brokerPort());
             if (!node.isAdvertised()) {
-                tip.append(say(", but clients are told port %s", node.advertisedPort()));
+                tip.append(", " + say("but clients are told port %s", node.advertisedPort()));
             }
         }
         if (!node.rack().isEmpty()) {
-            tip.append(say(", rack ")).append(node.rack());
+            tip.append(", " + say("rack %s", node.rack()));
         }
         return node.detail().isEmpty() ? tip.toString() : tip + "\n" + node.detail();
     }
@@ -85,7 +85,7 @@ final class Tooltips {
         StringBuilder tip = new StringBuilder(say("%s on broker %s", partition.id(), node.id()));
         tip.append(": ").append(part);
         if (partition.preferredLeader() == node.id()) {
-            tip.append(say(", preferred leader"));
+            tip.append(", " + say("preferred leader"));
         }
         ReplicaView log = partition.log(node.id());
         if (log == null) {
@@ -93,21 +93,20 @@ final class Tooltips {
                     node.faults().wiped() ? "%s\nno log: its disk was wiped" : "%s\nno log yet",
                     tip);
         }
-        tip.append(say("\nlog start ")).append(NumberFormats.grouped(log.logStartOffset()));
-        tip.append(say(", high watermark ")).append(NumberFormats.grouped(log.highWatermark()));
-        tip.append(say(", log end ")).append(NumberFormats.grouped(log.logEndOffset()));
-        tip.append(say("\nleader epoch ")).append(partition.leaderEpoch());
-        tip.append(say(", in sync ")).append(partition.isr());
-        tip.append(say(" of ")).append(partition.replicas());
+        tip.append("\n" + say("log start %s", NumberFormats.grouped(log.logStartOffset())));
+        tip.append(", " + say("high watermark %s", NumberFormats.grouped(log.highWatermark())));
+        tip.append(", " + say("log end %s", NumberFormats.grouped(log.logEndOffset())));
+        tip.append("\n" + say("leader epoch %s", partition.leaderEpoch()));
+        tip.append(", ").append(say("in sync %s of %s", partition.isr(), partition.replicas()));
         if (!partition.elr().isEmpty()) {
-            tip.append(say(", eligible leader replicas ")).append(partition.elr());
+            tip.append(", " + say("eligible leader replicas %s", partition.elr()));
         }
         return tip.toString();
     }
 
     static String of(ClientView client) {
         StringBuilder tip = new StringBuilder(client.name());
-        tip.append(say(client.inApp() ? ", runs inside Vitrine" : ", external client"));
+        tip.append(", ").append(say(client.inApp() ? "runs inside Vitrine" : "external client"));
         if (!client.software().isEmpty()) {
             tip.append(", ").append(client.software());
         }
@@ -116,15 +115,15 @@ final class Tooltips {
         }
         Snapshot.Produced produced = client.produced();
         if (produced != null) {
-            tip.append(say("\nsent ")).append(NumberFormats.grouped(produced.sent()));
-            tip.append(say(", acknowledged "))
-                    .append(NumberFormats.grouped(produced.acknowledged()));
-            tip.append(say(", failed ")).append(NumberFormats.grouped(produced.failed()));
-            tip.append(say(", pending ")).append(NumberFormats.grouped(produced.pending()));
+            tip.append("\n" + say("sent %s", NumberFormats.grouped(produced.sent())));
+            tip.append(
+                    ", " + say("acknowledged %s", NumberFormats.grouped(produced.acknowledged())));
+            tip.append(", " + say("failed %s", NumberFormats.grouped(produced.failed())));
+            tip.append(", " + say("pending %s", NumberFormats.grouped(produced.pending())));
         }
         Snapshot.Consumed consumed = client.consumed();
         if (consumed != null) {
-            tip.append(say("\nconsumed ")).append(NumberFormats.grouped(consumed.consumed()));
+            tip.append("\n" + say("consumed %s", NumberFormats.grouped(consumed.consumed())));
         }
         return client.gone().isEmpty() ? tip.toString() : tip + "\n" + say(client.gone());
     }
@@ -132,37 +131,40 @@ final class Tooltips {
     static String of(GroupView group) {
         boolean classic = group.protocol() == GroupProtocol.CLASSIC;
         return say(
-                classic
-                        ? "group %s, %s, classic protocol%s%s%s, coordinator broker %s\n%s"
-                        : "group %s, %s, consumer protocol%s%s%s, coordinator broker %s\n%s",
-                group.name(),
-                group.state(),
-                group.assignor().isEmpty() ? "" : say(", assignor %s", group.assignor()),
-                say(classic ? ", generation " : ", epoch "),
-                group.generation(),
-                group.coordinator(),
-                LagText.line(group.lags()));
+                        classic
+                                ? "group %s, %s, classic protocol"
+                                : "group %s, %s, consumer protocol",
+                        group.name(),
+                        group.state())
+                + (group.assignor().isEmpty() ? "" : ", " + say("assignor %s", group.assignor()))
+                + ", "
+                + say(classic ? "generation %s" : "epoch %s", group.generation())
+                + ", "
+                + say("coordinator broker %s", group.coordinator())
+                + "\n"
+                + LagText.line(group.lags());
     }
 
     /// @param lags of its own partitions
     static String of(GroupView group, MemberView member, List<Lag> lags) {
         List<String> owned = member.assignment().stream().map(String::valueOf).toList();
         return say(
-                "%s of group %s\nowns %s%s",
-                member.memberId(),
-                group.name(),
-                owned.isEmpty() ? say("nothing") : String.join(", ", owned),
-                owned.isEmpty() ? "" : "\n" + LagText.line(lags));
+                        "%s of group %s\nowns %s",
+                        member.memberId(),
+                        group.name(),
+                        owned.isEmpty() ? say("nothing") : String.join(", ", owned))
+                + (owned.isEmpty() ? "" : "\n" + LagText.line(lags));
     }
 
     static String of(Lag lag) {
-        return say(
-                "%s%s, high watermark %s%s",
-                lag.id(),
-                lag.lag() == Lag.UNKNOWN
-                        ? say(": no offset committed yet")
-                        : say(": committed %s", NumberFormats.grouped(lag.committed())),
-                NumberFormats.grouped(lag.highWatermark()),
-                lag.lag() == Lag.UNKNOWN ? "" : say(", lag %s", NumberFormats.grouped(lag.lag())));
+        boolean isKnown = lag.lag() != Lag.UNKNOWN;
+        return lag.id()
+                + ": "
+                + (isKnown
+                        ? say("committed %s", NumberFormats.grouped(lag.committed()))
+                        : say("no offset committed yet"))
+                + ", "
+                + say("high watermark %s", NumberFormats.grouped(lag.highWatermark()))
+                + (isKnown ? ", " + say("lag %s", NumberFormats.grouped(lag.lag())) : "");
     }
 }

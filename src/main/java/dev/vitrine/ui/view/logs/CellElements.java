@@ -25,8 +25,8 @@ record CellElements(DrawingBuilder drawing, LogRow row, RecordFateText fates) {
         Ghost ghost = cell.ghost();
         RecordRow record = cell.record();
         StringBuilder tip =
-                new StringBuilder(say("Offset ")).append(NumberFormats.grouped(cell.offset()));
-        tip.append(say(" on broker ")).append(node);
+                new StringBuilder(
+                        say("Offset %s on broker %s", NumberFormats.grouped(cell.offset()), node));
         tip.append(ghost == null ? inTheLog(cell) : truncated(cell, ghost));
         String id = ghost == null ? "cell-" + node : "ghost-" + node + "-" + ghost.atMs();
         drawing.add(
@@ -55,24 +55,25 @@ record CellElements(DrawingBuilder drawing, LogRow row, RecordFateText fates) {
                     case LOST -> say("acknowledged, LOST: not in the leader's log");
                     case TRUNCATED, DELETED -> throw new IllegalArgumentException("not in the log");
                 };
-        StringBuilder tip = new StringBuilder(say("\nleader epoch "));
-        tip.append(log.epochAt(cell.offset())).append(", ").append(what);
+        StringBuilder tip = new StringBuilder("\n");
+        tip.append(say("leader epoch %s", log.epochAt(cell.offset()))).append(", ").append(what);
         boolean isDown = row.role() == ReplicaRole.GONE;
         if (cell.record() != null) {
             tip.append('\n').append(fates.text(cell.record()));
             tip.append(cell.part() == TransactionPart.NONE ? "" : "\n" + cell.part().text());
-            tip.append(isDown ? say("\nread before the broker went down") : "");
+            tip.append(isDown ? "\n" + say("read before the broker went down") : "");
         } else if (isDown) {
-            tip.append(say("\nunknown record: it was not read before the broker went down"));
+            tip.append("\n" + say("unknown record: it was not read before the broker went down"));
         }
         return tip.toString();
     }
 
     private String truncated(Cell cell, Ghost ghost) {
         boolean lost = cell.state() == RecordState.LOST;
-        return say(", leader epoch ")
-                + ghost.epochAt(cell.offset())
-                + say(lost ? "\nacknowledged, then cut off: LOST" : "\ncut off")
+        return ", "
+                + say("leader epoch %s", ghost.epochAt(cell.offset()))
+                + "\n"
+                + say(lost ? "acknowledged, then cut off: LOST" : "cut off")
                 + (cell.record() == null ? "" : "\n" + fates.text(cell.record()));
     }
 }

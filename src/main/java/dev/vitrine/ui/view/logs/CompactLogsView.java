@@ -63,7 +63,8 @@ public final class CompactLogsView implements DrawingSource {
                         say(
                                 "broker %s: high watermark %s, log end %s",
                                 log.node(), log.highWatermark(), log.logEndOffset()))
-                .collect(Collectors.joining("; ", say("Replicas of %s: ", partition.id()), ""));
+                .collect(
+                        Collectors.joining("; ", say("Replicas of %s:", partition.id()) + " ", ""));
     }
 
     @Override

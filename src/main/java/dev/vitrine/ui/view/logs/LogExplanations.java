@@ -55,15 +55,24 @@ final class LogExplanations {
         Range last = lost.getLast();
         String offsets = lost.size() == 1 ? span(last) : "… " + span(last);
         int epoch = epochOf(comparison, last);
+        String acks = acks(snapshot, comparison.partition().id().topic());
+        String where =
+                say(
+                        epoch < 0 ? "{3$offset|offsets} %s" : "{3$offset|offsets} %s of epoch %s",
+                        offsets,
+                        epoch,
+                        records);
         StringBuilder words =
                 new StringBuilder(
-                        say(
-                                "%s {record|records} {was|were} acknowledged%s and then lost:"
-                                        + " {1$offset|offsets} %s%s.",
-                                NumberFormats.grouped(records),
-                                acks(snapshot, comparison.partition().id().topic()),
-                                offsets,
-                                epoch < 0 ? "" : say(" of epoch %s", epoch)));
+                        acks.isEmpty()
+                                ? say(
+                                        "%s {record|records} {was|were} acknowledged and then lost:"
+                                                + " %s.",
+                                        NumberFormats.grouped(records), where)
+                                : say(
+                                        "%s {record|records} {was|were} acknowledged with acks=%s"
+                                                + " and then lost: %s.",
+                                        NumberFormats.grouped(records), acks, where));
         Row leader = comparison.leader();
         ReplicaView log = leader == null ? null : leader.log();
         if (log != null && lost.size() == 1) {
@@ -72,16 +81,18 @@ final class LogExplanations {
                 int now = log.epochAt(last.from());
                 words.append(
                         last.size() == 1
-                                ? say(" Its offset now holds another record of epoch %s.", now)
+                                ? " " + say("Its offset now holds another record of epoch %s.", now)
                                 : taken == last.size()
-                                        ? say(
-                                                " Their offsets now hold other records of epoch"
-                                                        + " %s.",
-                                                now)
-                                        : say(
-                                                " %s of their offsets now hold {another"
-                                                        + " record|other records} of epoch %s.",
-                                                NumberFormats.grouped(taken), now));
+                                        ? " "
+                                                + say(
+                                                        "Their offsets now hold other records of"
+                                                                + " epoch %s.",
+                                                        now)
+                                        : " "
+                                                + say(
+                                                        "%s of their offsets now hold {another"
+                                                            + " record|other records} of epoch %s.",
+                                                        NumberFormats.grouped(taken), now));
             }
         }
         remarks.add(new Remark(words.toString(), true));
@@ -100,7 +111,7 @@ final class LogExplanations {
                         .filter(client -> !client.inApp())
                         .anyMatch(ClientView::produces);
         return asked.size() == 1 && !asked.getFirst().isEmpty() && !outsiders
-                ? say(" with acks=%s", asked.getFirst())
+                ? asked.getFirst()
                 : "";
     }
 
@@ -168,7 +179,11 @@ final class LogExplanations {
                                     say(
                                             "%s {2$is|are} in sync but {2$has|have} not fetched up"
                                                     + " to the end.",
-                                            String.join(say(" and "), waited), waited.size())),
+                                            waited.stream()
+                                                    .reduce((some, next) ->
+                                                            say("%s and %s", some, next))
+                                                    .orElseThrow(),
+                                            waited.size())),
                             false));
         }
     }

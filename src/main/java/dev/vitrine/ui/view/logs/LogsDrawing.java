@@ -302,19 +302,22 @@ record LogsDrawing(
     }
 
     private String tip(Row row) {
-        StringBuilder tip = new StringBuilder(say("Broker ")).append(row.node());
+        StringBuilder tip = new StringBuilder(say("Broker %d", row.node()));
         tip.append(": ").append(row.standing(comparison.partition().leaderEpoch()));
-        tip.append(row.preferred() ? say(", preferred leader") : "");
+        tip.append(row.preferred() ? ", " + say("preferred leader") : "");
         ReplicaView log = row.log();
         if (log == null) {
             return say("%s\nno log yet", tip);
         }
-        tip.append(say("\nlog start ")).append(NumberFormats.grouped(log.logStartOffset()));
-        tip.append(say(", high watermark ")).append(NumberFormats.grouped(log.highWatermark()));
-        tip.append(say(", log end ")).append(NumberFormats.grouped(log.logEndOffset()));
+        tip.append("\n" + say("log start %s", NumberFormats.grouped(log.logStartOffset())));
+        tip.append(", " + say("high watermark %s", NumberFormats.grouped(log.highWatermark())));
+        tip.append(", " + say("log end %s", NumberFormats.grouped(log.logEndOffset())));
         if (log.compactedTo() > 0) {
-            tip.append(say("\ncompacted up to offset "))
-                    .append(NumberFormats.grouped(log.compactedTo()));
+            tip.append(
+                    "\n"
+                            + say(
+                                    "compacted up to offset %s",
+                                    NumberFormats.grouped(log.compactedTo())));
         }
         return tip.toString();
     }

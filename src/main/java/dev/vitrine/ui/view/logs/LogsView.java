@@ -494,22 +494,25 @@ public final class LogsView implements View {
                 builder.label(
                         MARGIN, y, partition.id().toString(), TextStyle.TITLE, Ink.TEXT, GROUND);
         String state =
-                say(
-                        view.follows()
-                                ? "%s%s · in sync %s · following the end%s"
-                                : "%s%s · in sync %s%s",
-                        partition.isOffline()
-                                ? say("no leader, epoch ")
-                                : say("leader broker %s, epoch ", partition.leader()),
-                        partition.leaderEpoch(),
-                        partition.isr().isEmpty()
-                                ? "none"
-                                : String.join(
-                                        ", ",
-                                        partition.isr().stream().map(String::valueOf).toList()),
-                        highlight.of(partition.id()).isEmpty()
+                (partition.isOffline()
+                                ? say("no leader, epoch %s", partition.leaderEpoch())
+                                : say(
+                                        "leader broker %s, epoch %s",
+                                        partition.leader(), partition.leaderEpoch()))
+                        + " · "
+                        + say(
+                                "in sync %s",
+                                partition.isr().isEmpty()
+                                        ? say("none")
+                                        : String.join(
+                                                ", ",
+                                                partition.isr().stream()
+                                                        .map(String::valueOf)
+                                                        .toList()))
+                        + (view.follows() ? " · " + say("following the end") : "")
+                        + (highlight.of(partition.id()).isEmpty()
                                 ? ""
-                                : say(" · highlighted: %s", highlight.what()));
+                                : " · " + say("highlighted: %s", highlight.what()));
         String fitting = builder.fit(state, layout.right - x - 14, TextStyle.BODY);
         x = builder.label(x + 14, y, fitting, TextStyle.BODY, Ink.MUTED, GROUND);
         new LogLegend(builder, palette, comparison, cache, layout.window, GROUND)

@@ -60,13 +60,13 @@ public final class RecordFateText {
                                                     : "acknowledged");
                             case FAILED ->
                                     say(
-                                            "failed: %s%s",
-                                            fate.error(),
                                             switch (fate.standing()) {
-                                                case FAILED_YET_STORED -> say(", but in the log");
-                                                case TRUNCATED -> say(", and truncated");
-                                                default -> "";
-                                            });
+                                                case FAILED_YET_STORED ->
+                                                        "failed: %s, but in the log";
+                                                case TRUNCATED -> "failed: %s, and truncated";
+                                                default -> "failed: %s";
+                                            },
+                                            fate.error());
                             case LOST ->
                                     say(
                                             fate.isUnconfirmed()
@@ -76,11 +76,11 @@ public final class RecordFateText {
                             case ABORTED -> say("stored, transaction aborted");
                         });
         if (fate.consumed() > 0) {
-            words.append(say(", consumed"));
+            words.append(", " + say("consumed"));
             words.append(fate.consumed() > 1 ? " ×" + fate.consumed() : "");
         }
         if (fate.copies() > 1) {
-            words.append(say(", in the log ×")).append(fate.copies());
+            words.append(", ").append(say("in the log ×%s", fate.copies()));
         }
         return words.toString();
     }
@@ -94,14 +94,14 @@ public final class RecordFateText {
         StringBuilder words = new StringBuilder();
         words.append(row.control() == null ? say("key %s", row.key()) : say("control record"));
         if (row.control() == null) {
-            words.append(say("\nvalue ")).append(row.value());
+            words.append("\n" + say("value %s", row.value()));
         }
         words.append("\n").append(time(row));
         if (!row.producer().isEmpty()) {
             words.append(", ").append(row.producer());
         }
         if (!row.headers().isEmpty()) {
-            words.append(say("\nheaders ")).append(row.headers());
+            words.append("\n" + say("headers %s", row.headers()));
         }
         if (row.id() != null) {
             words.append('\n').append(row.id());
