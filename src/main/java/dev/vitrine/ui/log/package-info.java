@@ -10,6 +10,7 @@
 ///    window in a drawing.
 /// 3. [LogDrawing]: draws a row on a track, with `SmallCells` for bars and squares, and
 ///    `NamedCells` for cells with a text ([RecordText], [CellLabel])
-/// 4. [LogLabels]: the numbers and words around the cells
+/// 4. [LogLabels]: the numbers and words around the cells; [MarkNames]: the names of special
+///    offsets below them
 /// 5. [Signs]: what was drawn, in words
 package dev.vitrine.ui.log;

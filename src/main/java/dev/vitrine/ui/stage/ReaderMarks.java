@@ -15,11 +15,10 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.MarkNames;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.workload.GroupPosition;
 
 import org.jspecify.annotations.Nullable;
@@ -33,10 +32,6 @@ import java.util.List;
 final class ReaderMarks {
     private static final int LINES_MAX = 3;
     private static final int COLOURS = 3;
-    private static final String SIGN = "▲";
-    private static final String COMMITTED_SIGN = "△";
-    private static final double SIGN_GAP = 3;
-    private static final double APART = 10;
 
     private static final String READ_COMMITTED = Forms.ISOLATIONS.getLast();
 
@@ -172,7 +167,6 @@ final class ReaderMarks {
             Subject subject) {}
 
     void draw(ReplicaView log, LogTrack track, List<Reader> readers) {
-        List<Box> taken = new ArrayList<>();
         List<Mark> marks = new ArrayList<>();
         if (isHeldBack(log) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
             marks.add(lastStableOffset(log));
@@ -180,54 +174,25 @@ final class ReaderMarks {
         readers.forEach(reader -> add(reader, log.id(), marks));
         // Signs alone come last, where there is room.
         marks.sort(Comparator.comparing(mark -> mark.text.isEmpty()));
-        int lines = lines(content);
+        Box cells = track.box();
+        double top = cells.bottom() + RecordMeasures.belowCells(content);
+        Box room = new Box(cells.x(), top, cells.width(), lines(content) * MarkNames.LINE);
+        MarkNames names = new MarkNames(drawing, room, track.on());
         for (Mark mark : marks) {
-            double sign = drawing.width(SIGN, TextStyle.MONO);
-            double text = drawing.width(mark.text, TextStyle.SMALL_STRONG);
-            double width = mark.text.isEmpty() ? sign : sign + SIGN_GAP + text;
-            Box all = track.box();
-            double cell = track.cell(mark.offset).centreX();
-            double centre = StageGeometry.clamp(cell, all.x() + sign / 2, all.right() - sign / 2);
-            boolean isTextFirst = centre - sign / 2 + width > all.right();
-            double x = isTextFirst ? centre + sign / 2 - width : centre - sign / 2;
-            double top = all.bottom() + RecordMeasures.belowCells(content);
-            for (int line = 0; line < lines && x >= all.x(); line++) {
-                double y = top + line * RecordMeasures.MARK;
-                Box box = new Box(x, y, width, RecordMeasures.MARK);
-                if (taken.stream().allMatch(other -> isApart(other, box))) {
-                    taken.add(box);
-                    draw(mark, box, isTextFirst, sign, track.on());
-                    break;
-                }
+            Box box =
+                    names.write(track.cell(mark.offset).centreX(), mark.sign, mark.text, mark.ink);
+            if (box != null) {
+                drawing.add(
+                        new DrawnElement(
+                                mark.id,
+                                DrawnElement.Role.READING,
+                                mark.text,
+                                Long.toString(mark.offset),
+                                mark.tip,
+                                box,
+                                mark.subject));
             }
         }
-    }
-
-    private static boolean isApart(Box one, Box other) {
-        return one.bottom() <= other.y()
-                || other.bottom() <= one.y()
-                || one.right() + APART <= other.x()
-                || other.right() + APART <= one.x();
-    }
-
-    private void draw(Mark mark, Box box, boolean isTextFirst, double sign, Tint on) {
-        Ink ink = mark.ink;
-        double y = box.centreY() + 1;
-        double signX = isTextFirst ? box.right() - sign : box.x();
-        drawing.label(signX, y, mark.sign, TextStyle.MONO, ink, on);
-        if (!mark.text.isEmpty()) {
-            double textX = isTextFirst ? box.x() : box.x() + sign + SIGN_GAP;
-            drawing.label(textX, y, mark.text, TextStyle.SMALL_STRONG, ink, on);
-        }
-        drawing.add(
-                new DrawnElement(
-                        mark.id,
-                        DrawnElement.Role.READING,
-                        mark.text,
-                        Long.toString(mark.offset),
-                        mark.tip,
-                        box,
-                        mark.subject));
     }
 
     private Mark lastStableOffset(ReplicaView log) {
@@ -237,7 +202,7 @@ final class ReaderMarks {
         return new Mark(
                 "last-stable-offset-" + id,
                 stable,
-                SIGN,
+                MarkNames.HERE,
                 text,
                 text,
                 Ink.ACCENT,
@@ -259,7 +224,7 @@ final class ReaderMarks {
                     new Mark(
                             "reads-" + id + "-" + group,
                             reader.next,
-                            SIGN,
+                            MarkNames.HERE,
                             text,
                             text,
                             reader.textInk(),
@@ -272,7 +237,7 @@ final class ReaderMarks {
                     new Mark(
                             "committed-" + id + "-" + group,
                             reader.committed,
-                            COMMITTED_SIGN,
+                            MarkNames.COMMITTED,
                             text,
                             whole,
                             reader.textInk(),

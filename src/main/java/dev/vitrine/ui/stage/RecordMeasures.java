@@ -8,6 +8,7 @@ import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.CellLabel;
 import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.MarkNames;
 import dev.vitrine.ui.log.Truncation;
 
 import java.util.stream.DoubleStream;
@@ -36,7 +37,7 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
     static final double READ = 7;
 
     static final double OFFSETS = 12;
-    static final double MARK = 15;
+    static final double MARK = MarkNames.LINE;
     private static final double TITLE = 18;
     private static final double FOOT = 4;
     static final double CELL_MIN = 17;

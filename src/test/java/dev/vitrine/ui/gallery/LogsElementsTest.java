@@ -85,7 +85,7 @@ class LogsElementsTest {
         assertThat(drawing.labels()).extracting(Shape.Label::text).contains("LOST", "epoch 6");
         assertThat(element(drawing, "high-watermark").text())
                 .isEqualTo("high watermark = LSO 1\u2009031");
-        assertThat(texts(drawing, "flag-")).containsExactly("▲ billing committed 1\u2009025");
+        assertThat(texts(drawing, "flag-")).containsExactly("△ billing committed 1\u2009025");
         assertThat(element(drawing, "cell-1-1031").state()).isEqualTo("UNCOMMITTED");
         assertThat(element(drawing, "cell-1-1030").state()).isEqualTo("COMMITTED");
         assertThat(texts(drawing, "remark-"))
@@ -132,7 +132,7 @@ class LogsElementsTest {
                 .extracting(Shape.Label::text)
                 .contains("next fetch 42", "next fetch 33");
         assertThat(texts(drawing, "flag-"))
-                .containsExactlyInAnyOrder("▲ billing committed 39", "◀ audit committed 12");
+                .containsExactlyInAnyOrder("△ billing committed 39", "◀ audit committed 12");
     }
 
     @Test

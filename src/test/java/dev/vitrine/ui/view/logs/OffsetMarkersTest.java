@@ -7,8 +7,9 @@ import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.theme.Ink;
@@ -48,28 +49,29 @@ final class OffsetMarkersTest {
     void arrowIsAtTheCommittedOffsetWhereverThatIs(double pitch, int columns) {
         OffsetWindow window = new OffsetWindow(36, pitch, RECORDS + 1 - columns, columns);
         for (long committed = window.from(); committed <= RECORDS; committed++) {
-            DrawnElement name = name(window, committed);
-            int arrow = name.text().indexOf('▲');
-            if (arrow < 0) {
-                assertThat(name.text()).isEqualTo("kitchen committed " + committed);
+            List<Shape.Label> labels = names(window, committed).labels();
+            String name = "kitchen committed " + committed;
+            assertThat(labels).extracting(Shape.Label::text).contains(name);
+            List<Shape.Label> arrows =
+                    labels.stream().filter(label -> label.text().equals("△")).toList();
+            if (arrows.isEmpty()) {
                 assertThat(columns * pitch)
                         .as("room for the name on neither side")
-                        .isLessThan(2 * LETTER * name.text().length());
+                        .isLessThan(2 * LETTER * name.length());
                 continue;
             }
-            assertThat(name.bounds().x() + (arrow + 0.5) * LETTER)
-                    .as(name.text())
-                    .isEqualTo(window.edge(committed));
+            assertThat(arrows)
+                    .extracting(arrow -> arrow.box().centreX())
+                    .containsExactly(window.edge(committed));
         }
     }
 
-    private static DrawnElement name(OffsetWindow window, long committed) {
+    private static Drawing names(OffsetWindow window, long committed) {
         DrawingBuilder drawing = new DrawingBuilder(MEASURE);
         ReplicaComparison comparison =
                 new ReplicaComparison(
                         orders(), List.of(), RECORDS, List.of(new Flag("kitchen", committed)));
         new OffsetMarkers(drawing, comparison, window, Tint.of(Ink.PANEL), true).names(0);
-        return Objects.requireNonNull(
-                drawing.drawing(window.right(), 100).element("flag-kitchen"), "flag-kitchen");
+        return drawing.drawing(window.right(), 100);
     }
 }

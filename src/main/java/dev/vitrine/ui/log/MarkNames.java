@@ -1,0 +1,92 @@
+package dev.vitrine.ui.log;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Writes the names of special offsets below a log, each with a sign that points at its offset. A
+/// name that would touch an earlier one moves down a line.
+public final class MarkNames {
+    public static final double LINE = 15;
+
+    /// The sign of a mark, or of the offset that a group reads next.
+    public static final String HERE = "▲";
+
+    /// The sign of a committed offset.
+    public static final String COMMITTED = "△";
+
+    private static final double SIGN_GAP = 3;
+    private static final double APART = 10;
+
+    private final DrawingBuilder drawing;
+    private final Box room;
+    private final Tint on;
+    private final List<Box> taken = new ArrayList<>();
+
+    /// @param room for all names; its height is a multiple of [#LINE]
+    /// @param on the background
+    public MarkNames(DrawingBuilder drawing, Box room, Tint on) {
+        this.drawing = drawing;
+        this.room = room;
+        this.on = on;
+    }
+
+    /// Writes a text after its sign, or before it if there is no room on the right. A text that has
+    /// room on neither side has no sign.
+    ///
+    /// @param x where the sign points
+    /// @param text empty for a sign alone
+    /// @return its box; null if there is no room for it
+    public @Nullable Box write(double x, String sign, String text, Ink ink) {
+        double signWidth = drawing.width(HERE, TextStyle.MONO);
+        double textWidth = drawing.width(text, TextStyle.SMALL_STRONG);
+        double width = text.isEmpty() ? signWidth : signWidth + SIGN_GAP + textWidth;
+        double signX = Math.max(room.x(), Math.min(x - signWidth / 2, room.right() - signWidth));
+        boolean isTextFirst = signX + width > room.right();
+        double left = isTextFirst ? signX + signWidth - width : signX;
+        boolean hasSign = left >= room.x();
+        Box box = hasSign ? place(left, width) : place(room.x(), textWidth);
+        if (box == null) {
+            return null;
+        }
+        double y = box.centreY() + 1;
+        if (hasSign) {
+            drawing.label(signX, y, sign, TextStyle.MONO, ink, on);
+        }
+        if (!text.isEmpty()) {
+            double textX = isTextFirst ? box.x() : signX + signWidth + SIGN_GAP;
+            drawing.label(textX, y, text, TextStyle.SMALL_STRONG, ink, on);
+        }
+        return box;
+    }
+
+    /// Takes the first line that is free there.
+    private @Nullable Box place(double x, double width) {
+        for (int line = 0; line * LINE < room.height() && width <= room.width(); line++) {
+            Box box = new Box(x, room.y() + line * LINE, width, LINE);
+            if (taken.stream().noneMatch(other -> touches(other, box))) {
+                taken.add(box);
+                return box;
+            }
+        }
+        return null;
+    }
+
+    private static boolean touches(Box one, Box other) {
+        return one.y() == other.y()
+                && one.x() < other.right() + APART
+                && other.x() < one.right() + APART;
+    }
+
+    /// The lower end of the names that are written.
+    public double bottom() {
+        return taken.stream().mapToDouble(Box::bottom).max().orElse(room.y());
+    }
+}
