@@ -43,7 +43,6 @@ final class Painter {
     private void paint(Shape shape) {
         switch (shape) {
             case Shape.Plate plate -> plate(plate);
-            case Shape.Spine spine -> spine(spine);
             case Shape.Label label -> label(label);
             case Shape.Cells cells -> cellPainter.paint(cells, area);
             case Shape.Line line -> line(line);
@@ -97,20 +96,6 @@ final class Painter {
                     arc - half,
                     arc - half);
         }
-    }
-
-    /// As much of the card's own shape as its first pixels show, so that it tapers into the
-    /// corners.
-    private void spine(Shape.Spine spine) {
-        Box box = spine.card();
-        g.save();
-        g.beginPath();
-        g.rect(box.x(), box.y(), spine.width(), box.height());
-        g.clip();
-        g.setFill(palette.color(spine.tint()));
-        double arc = spine.radius() * 2;
-        g.fillRoundRect(box.x(), box.y(), box.width(), box.height(), arc, arc);
-        g.restore();
     }
 
     private void label(Shape.Label label) {

@@ -49,14 +49,6 @@ public sealed interface Shape {
         }
     }
 
-    /// The coloured left edge of a card.
-    record Spine(Box card, double radius, double width, Tint tint) implements Shape {
-        @Override
-        public Box bounds() {
-            return new Box(card.x() - 1, card.y() - 1, width + 2, card.height() + 2);
-        }
-    }
-
     /// A line of text. The box surrounds its letters.
     ///
     /// @param on what it stands on, for its contrast

@@ -45,10 +45,6 @@ public final class SvgPainter {
     private void paint(Shape shape) {
         switch (shape) {
             case Shape.Plate plate -> plate(plate);
-            case Shape.Spine(Box card, double radius, double width, Tint tint) -> {
-                Box box = new Box(card.x(), card.y(), width, card.height());
-                rect(box, Math.min(radius, width / 2)).fill(tint).end();
-            }
             case Shape.Label label -> label(label);
             case Shape.Cells cells -> cells(cells);
             case Shape.Line(double x1, double y1, double x2, double y2, double width, Tint tint) ->

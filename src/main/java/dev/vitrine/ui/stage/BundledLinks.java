@@ -62,7 +62,7 @@ final class BundledLinks {
         }
         boolean reads = false;
         for (GroupView group : content.groups()) {
-            reads |= readTrunk(places.groups().get(group.name()), members(group));
+            reads |= readTrunk(places.group(group.name()), members(group));
         }
         for (ClientView client : content.right()) {
             List<ClientView> alone = isConnected(client) ? List.of(client) : List.of();

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -11,8 +12,8 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.LagText;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ReceivedRecord;
 
@@ -21,24 +22,53 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Says in plain words what a consumer of a lesson reads, and what it has received.
-///
-/// @param group its group; null when it has none or when no coordinator knows it yet
-record ConsumerSummary(StageContent content, ClientView consumer, @Nullable GroupView group) {
+/// Says what a consumer reads, and what it has received.
+record ConsumerSummary(StageContent content, StageClient consumer) {
     /// Above the list of records.
     static final double LIST_AIR = 4;
 
-    /// How much it has read, on lines of their own.
-    List<CardPart> read(DrawingBuilder drawing, double width) {
-        return CardPart.Line.wrapped(
-                drawing, hasRead().getFirst(), TextStyle.BODY, Ink.MUTED, width);
+    /// How much it has read, and its partitions, as far as the detail allows.
+    List<CardPart> parts(DrawingBuilder drawing, ClientDetail detail, double width) {
+        List<CardPart> parts = new ArrayList<>();
+        List<String> read = detail == ClientDetail.FULL ? hasRead() : List.of();
+        if (!read.isEmpty()) {
+            // At a high rate the numbers change their width in every frame, and so would a break.
+            parts.addAll(
+                    content.options().showsInternals()
+                            ? List.of(CardPart.Line.firstThatFits(drawing, read, Ink.MUTED, width))
+                            : CardPart.Line.wrapped(
+                                    drawing, read.getFirst(), TextStyle.BODY, Ink.MUTED, width));
+        }
+        if (detail == ClientDetail.FULL || detail == ClientDetail.SHORT) {
+            parts.addAll(assignment(drawing, width));
+        }
+        return parts;
     }
 
-    /// Its partitions, or why it has none.
-    List<CardPart> share(DrawingBuilder drawing, double width) {
+    /// The texts for the place beside its name. They stand in for parts that have no room.
+    List<String> asides(ClientDetail detail) {
+        MemberView member = consumer.member();
+        if (detail == ClientDetail.FULL) {
+            return List.of();
+        }
+        if (detail != ClientDetail.ROW || member == null) {
+            return hasRead();
+        }
+        if (member.assignment().isEmpty()) {
+            return List.of(say("no partitions"), say("idle"));
+        }
+        String owns = say("owns %s", grouped(member.assignment().size()));
+        String lag = say("lag %s", LagText.total(consumer.lags()));
+        return List.of(owns + " · " + lag, owns, lag);
+    }
+
+    /// Its partitions, or why it has none. A member that has crashed owns them until its session
+    /// ends, which is one of the internals.
+    private List<CardPart> assignment(DrawingBuilder drawing, double width) {
         StageOptions options = content.options();
-        MemberView member = member();
-        if (!consumer.isHere() || group == null || member == null) {
+        GroupView group = consumer.group();
+        MemberView member = consumer.member();
+        if (group == null || member == null || !(consumer.isHere() || options.showsInternals())) {
             return List.of();
         }
         if (member.assignment().isEmpty()) {
@@ -48,62 +78,68 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
             return CardPart.Line.wrapped(drawing, words, TextStyle.STRONG, ink, width);
         }
         return options.explains(Term.PARTITION)
-                ? CardPart.Partitions.wrapped(
-                        drawing, content, member.assignment(), consumer.name(), width)
+                ? CardPart.Partitions.wrapped(drawing, content, group, member.assignment(), width)
                 : List.of();
     }
 
     /// The newest records that it received, as lines.
-    List<CardPart> received(List<ReceivedRecord> records) {
-        Ink ink = consumer.isHere() ? Ink.TEXT : Ink.MUTED;
-        List<CardPart> lines = new ArrayList<>();
-        if (!records.isEmpty()) {
-            lines.add(new CardPart.Space(LIST_AIR));
+    List<CardPart> received(ReceivedRecords source, int recordsMax) {
+        Consumed consumed = consumed();
+        if (consumed == null || recordsMax == 0) {
+            return List.of();
         }
-        for (ReceivedRecord record : records) {
-            List<CardPart.Span> spans = new ArrayList<>();
-            if (!record.key().isEmpty()) {
-                spans.add(new CardPart.Span(record.key(), TextStyle.STRONG, ink));
-            }
-            String content = record.content() == null ? say("deleted") : record.content();
-            if (!content.isEmpty()) {
-                spans.add(new CardPart.Span(content, TextStyle.BODY, ink));
-            }
-            if (spans.isEmpty()) {
-                String offset = NumberFormats.grouped(record.offset());
-                String words = say("offset %s", offset);
-                spans.add(new CardPart.Span(words, TextStyle.BODY, ink));
-            }
-            if (record.again()) {
-                spans.add(
-                        new CardPart.Span(
-                                say("read twice"), TextStyle.SMALL_STRONG, Ink.WARNING_TEXT));
-            }
-            lines.add(new CardPart.Line(List.copyOf(spans), CardPart.Line.HEIGHT));
+        List<CardPart> lines = new ArrayList<>();
+        source.newest(consumer.name(), consumed.consumed(), recordsMax)
+                .forEach(record -> lines.add(line(record)));
+        if (!lines.isEmpty()) {
+            lines.addFirst(new CardPart.Space(LIST_AIR));
         }
         return lines;
     }
 
-    private @Nullable MemberView member() {
-        return group == null
-                ? null
-                : group.members().stream()
-                        .filter(each -> each.clientId().equals(consumer.name()))
-                        .findFirst()
-                        .orElse(null);
+    private CardPart line(ReceivedRecord record) {
+        Ink ink = consumer.isHere() ? Ink.TEXT : Ink.MUTED;
+        List<CardPart.Span> spans = new ArrayList<>();
+        if (!record.key().isEmpty()) {
+            spans.add(new CardPart.Span(record.key(), TextStyle.STRONG, ink));
+        }
+        String value = record.content() == null ? say("deleted") : record.content();
+        if (!value.isEmpty()) {
+            spans.add(new CardPart.Span(value, TextStyle.BODY, ink));
+        }
+        if (spans.isEmpty()) {
+            String offset = say("offset %s", grouped(record.offset()));
+            spans.add(new CardPart.Span(offset, TextStyle.BODY, ink));
+        }
+        if (record.again()) {
+            spans.add(
+                    new CardPart.Span(say("read twice"), TextStyle.SMALL_STRONG, Ink.WARNING_TEXT));
+        }
+        return new CardPart.Line(spans);
+    }
+
+    private @Nullable Consumed consumed() {
+        ClientView view = consumer.view();
+        return view == null ? null : view.consumed();
     }
 
     /// How many records it has read, as a sentence and as numbers only. A consumer that reads alone
-    /// also says of how many.
-    List<String> hasRead() {
-        Consumed consumed = consumer.consumed();
+    /// also says of how many. Nothing for an external one, since it does not report that.
+    private List<String> hasRead() {
+        ClientView view = consumer.view();
+        if (view == null || !view.inApp()) {
+            return List.of();
+        }
+        Consumed consumed = consumed();
         long read = consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
-        boolean isAlone = group == null || group.members().size() <= 1;
-        long stored = stored();
-        String number = NumberFormats.grouped(read);
-        if (isAlone && stored >= read) {
-            String all = NumberFormats.grouped(stored);
-            return List.of(say("has read %s of %s", number, all), say("%s of %s", number, all));
+        String number = grouped(read);
+        GroupView group = consumer.group();
+        if (group == null || group.members().size() <= 1) {
+            long stored = stored();
+            if (stored >= read) {
+                String all = grouped(stored);
+                return List.of(say("has read %s of %s", number, all), say("%s of %s", number, all));
+            }
         }
         return List.of(say("has read %s", number), number);
     }
@@ -112,7 +148,7 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
     private long stored() {
         long records = 0;
         for (TopicView topic : content.topics()) {
-            if (reads(topic.name())) {
+            if (consumer.topics().contains(topic.name())) {
                 for (PartitionView partition : topic.partitions()) {
                     ReplicaView log = partition.log(partition.leader());
                     records +=
@@ -123,9 +159,5 @@ record ConsumerSummary(StageContent content, ClientView consumer, @Nullable Grou
             }
         }
         return records;
-    }
-
-    private boolean reads(String topic) {
-        return consumer.topics().contains(topic);
     }
 }

@@ -1,97 +1,121 @@
 package dev.vitrine.ui.stage;
 
-import static dev.vitrine.text.Texts.say;
-
-import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.model.LagText;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
-/// The frame around the consumers of a group in a lesson. Its head names the group, and what the
-/// lesson has explained about groups.
+/// The frame around the consumers of a group.
 ///
-/// @param group null while no coordinator knows it
-record GroupFrame(String name, @Nullable GroupView group, StageOptions options) {
+/// @param lines below the group's name
+/// @param cards of its clients; none where its members are only counted
+record GroupFrame(
+        GroupHead head, List<CardPart> lines, List<StageClient> clients, List<ClientCard> cards)
+        implements ColumnItem {
+    /// Around the cards.
     static final double PADDING = 8;
+
     private static final double RADIUS = 14;
-    private static final double NAME = 28;
-    private static final double SECOND = 17;
+    private static final double TEXT_LEFT = 12;
+    private static final double TEXT_RIGHT = 4;
 
-    /// The height above the first card. It does not depend on the group's state.
-    double head() {
-        boolean hasSecond = options.explains(Term.GENERATION) || options.explains(Term.LAG);
-        return NAME + (hasSecond ? SECOND : 0);
+    /// The height of the head without its lines.
+    private static final double HEAD = 28;
+
+    private static final double NAME_Y = 15;
+    private static final double CARD_GAP = 7;
+
+    /// The width for the lines of a frame.
+    static double inner(double width) {
+        return width - TEXT_LEFT - TEXT_RIGHT;
     }
 
-    void draw(DrawingBuilder drawing, Box box, boolean selected) {
-        Tint ground = Tint.of(Ink.STAGE);
+    @Override
+    public double height() {
+        return height(ClientCard::height);
+    }
+
+    @Override
+    public double basicHeight() {
+        return height(ClientCard::basicHeight);
+    }
+
+    private double height(ToDoubleFunction<ClientCard> ofCard) {
+        double all = cards.stream().mapToDouble(ofCard).sum() + gap() * (cards.size() - 1);
+        return headHeight() + (cards.isEmpty() ? 0 : all + PADDING);
+    }
+
+    private double headHeight() {
+        return HEAD + CardPart.heightOf(lines);
+    }
+
+    private double gap() {
+        return cards.isEmpty() || cards.getFirst().isRow() ? 0 : CARD_GAP;
+    }
+
+    @Override
+    public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+        String name = head.name();
+        GroupView group = head.group();
+        Subject subject = new Subject.OfGroup(name);
+        boolean isCounted = cards.size() < clients.size();
+        boolean selected =
+                highlight.has(subject)
+                        || (isCounted && clients.stream().anyMatch(each -> each.isLit(highlight)));
         Tint edge = selected ? Tint.of(Ink.ACCENT) : Tint.mix(Ink.FAINT, 0.6, Ink.STAGE);
+        places.addGroup(name, box);
         drawing.add(new Shape.Plate(box, RADIUS, null, edge, selected ? 2 : 1, Shape.Dash.SOLID));
-        String title = say("group %s", name);
-        String second = second();
-        boolean isRebalancing =
-                options.explains(Term.REBALANCE) && group != null && group.state().isRebalancing();
-        element(drawing, box, title + (second.isEmpty() ? "" : "\n" + second));
-        double x = box.x() + PADDING + 4;
-        double y = box.y() + NAME / 2 + 1;
-        double right = box.right() - PADDING;
-        if (isRebalancing) {
-            String word = say("REBALANCING");
-            double width = drawing.badgeWidth(word, TextStyle.SMALL_STRONG);
-            right -= width + 6;
-            drawing.badge(
-                    right + 6,
-                    y,
-                    18,
-                    word,
-                    TextStyle.SMALL_STRONG,
-                    Ink.WARNING_TEXT,
-                    ground,
-                    Tint.mix(Ink.WARNING, 0.5, Ink.STAGE),
-                    Shape.Dash.SOLID);
-        }
-        String whole = drawing.width(title, TextStyle.STRONG) <= right - x ? title : name;
-        String shown = drawing.fit(whole, right - x, TextStyle.STRONG);
-        drawing.label(x, y, shown, TextStyle.STRONG, Ink.TEXT, ground);
-        if (!second.isEmpty()) {
-            drawing.label(x, y + SECOND, second, TextStyle.BODY, Ink.MUTED, ground);
-        }
-    }
-
-    private void element(DrawingBuilder drawing, Box box, String tip) {
         drawing.add(
                 new DrawnElement(
                         "group-" + name,
                         DrawnElement.Role.GROUP,
                         name,
                         group == null ? "" : group.state().toString(),
-                        tip,
+                        head.tip(),
                         box,
-                        new Subject.OfGroup(name)));
+                        subject));
+        Box lastLine = drawHead(drawing, box);
+        if (isCounted) {
+            String count = lines.getLast().text();
+            drawing.add(
+                    new DrawnElement(
+                            "members-" + name,
+                            DrawnElement.Role.NOTE,
+                            count,
+                            Integer.toString(clients.size()),
+                            name + ": " + count,
+                            lastLine,
+                            subject));
+        }
+        double y = box.y() + headHeight();
+        for (ClientCard card : cards) {
+            Box place = new Box(box.x() + PADDING, y, box.width() - 2 * PADDING, card.height());
+            card.draw(drawing, place, highlight, places);
+            y += card.height() + gap();
+        }
     }
 
-    private String second() {
-        List<String> words = new ArrayList<>();
-        if (group != null && options.explains(Term.GENERATION)) {
-            String generation = NumberFormats.grouped(group.generation());
-            words.add(say("generation %s", generation));
-        }
-        if (group != null && options.explains(Term.LAG) && group.isLagKnown()) {
-            words.add(say("lag %s", LagText.total(group.lags())));
-        }
-        return String.join(" · ", words);
+    /// @return the place of the last line
+    private Box drawHead(DrawingBuilder drawing, Box box) {
+        Tint ground = Tint.of(Ink.STAGE);
+        TextStyle style = TextStyle.STRONG;
+        double x = box.x() + TEXT_LEFT;
+        double height = CardPart.Line.HEIGHT;
+        Box line = new Box(x, box.y() + NAME_Y - height / 2, box.right() - PADDING - x, height);
+        String name = head.name();
+        double room =
+                CardBadge.drawAll(drawing, head.badges(), line, drawing.width(name, style), ground);
+        String title = drawing.width(head.title(), style) <= room ? head.title() : name;
+        drawing.label(x, line.centreY(), drawing.fit(title, room, style), style, Ink.TEXT, ground);
+        CardPart.drawAll(drawing, lines, x, line.bottom(), inner(box.width()), ground);
+        return new Box(x, line.y() + CardPart.heightOf(lines), line.width(), height);
     }
 }

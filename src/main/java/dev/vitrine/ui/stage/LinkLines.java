@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Draws the connections between clients and brokers as curves.
+/// Draws the connections between clients and brokers as curves: one for each partition that a
+/// client uses, or with the internals one for the requests that it really sends.
 final class LinkLines {
     /// Coloured wires between a client and a broker; for more partitions there is one grey wire.
     private static final int PARTITIONS_MAX = 3;
@@ -41,10 +42,12 @@ final class LinkLines {
 
     private static final double SHARE = 0.42;
 
-    /// A lesson has few wires, all of the same width.
-    private static final double LESSON_WIDTH = 2;
+    /// The wires for the partitions in use are few, and all of the same width.
+    private static final double USE_WIDTH = 2;
 
-    private static final double LESSON_SHARE = 0.85;
+    private static final double USE_SHARE = 0.85;
+
+    private static final Tint BROKEN = Tint.mix(Ink.DANGER, 0.5, Ink.STAGE);
 
     private static final Set<RequestApi> READERS_APIS =
             Set.of(
@@ -70,6 +73,8 @@ final class LinkLines {
     /// A wire between a client and a broker, for one partition; null for all others.
     private record Key(String client, int node, boolean toBroker, @Nullable TopicPartition id) {}
 
+    private record Stroke(double width, Tint tint, Shape.Dash dash) {}
+
     LinkLines(
             DrawingBuilder drawing,
             StageContent content,
@@ -86,8 +91,8 @@ final class LinkLines {
     }
 
     void draw() {
-        if (content.options().isLesson()) {
-            lessonWires();
+        if (!content.options().showsInternals()) {
+            useWires();
             return;
         }
         if (geometry.hasTrunks()) {
@@ -107,7 +112,7 @@ final class LinkLines {
             Box box = places.reader(client.name());
             if (box != null && client.isHere()) {
                 for (Link link : client.links()) {
-                    readWires(client.name(), link, link.fetched(), box, null);
+                    readWires(client.name(), link, link.fetched(), box);
                 }
             }
         }
@@ -119,7 +124,7 @@ final class LinkLines {
     }
 
     /// One wire for each partition that a client uses.
-    private void lessonWires() {
+    private void useWires() {
         List<PartitionUse> uses = PartitionUse.of(content);
         for (PartitionUse use : uses) {
             Box card = brokers.card(use.node());
@@ -128,20 +133,12 @@ final class LinkLines {
             if (card == null || node == null || box == null) {
                 continue;
             }
-            double rowY = brokers.wireY(use.node(), use.id());
-            double clientY = StageGeometry.clamp(meanY(uses, use), box.y() + 12, box.bottom() - 12);
-            Shape.Dash dash = node.isUp() ? Shape.Dash.SOLID : Shape.Dash.DASHED;
-            Tint tint =
+            double y = StageGeometry.clamp(meanY(uses, use), box.y() + 12, box.bottom() - 12);
+            Stroke stroke =
                     node.isUp()
-                            ? Tint.mix(Ink.hue(content.hue(use.id())), LESSON_SHARE, Ink.STAGE)
-                            : Tint.mix(Ink.DANGER, 0.5, Ink.STAGE);
-            Shape.Wire wire =
-                    use.writes()
-                            ? new Shape.Wire(
-                                    box.right(), clientY, card.x(), rowY, LESSON_WIDTH, tint, dash)
-                            : new Shape.Wire(
-                                    card.right(), rowY, box.x(), clientY, LESSON_WIDTH, tint, dash);
-            put(new Key(use.client(), use.node(), use.writes(), use.id()), card, wire);
+                            ? new Stroke(USE_WIDTH, hueTint(use.id(), USE_SHARE), Shape.Dash.SOLID)
+                            : new Stroke(USE_WIDTH, BROKEN, Shape.Dash.DASHED);
+            put(new Key(use.client(), use.node(), use.writes(), use.id()), box, y, card, stroke);
         }
     }
 
@@ -165,61 +162,27 @@ final class LinkLines {
                 continue;
             }
             if (!node.isUp()) {
-                broken(link, node, box, card);
-                continue;
-            }
-            if (!client.isHere() || (link.connections() == 0 && link.requestsPerSecond() == 0)) {
-                continue;
-            }
-            List<TopicPartition> named = link.produced();
-            if (named.isEmpty() || named.size() > PARTITIONS_MAX) {
-                boolean busy = !named.isEmpty() || link.requestsPerSecond() > 0;
-                if (busy || !client.produces()) {
-                    Shape.Wire wire =
-                            new Shape.Wire(
-                                    box.right(),
-                                    box.centreY(),
-                                    card.x(),
-                                    brokers.headerY(link.node()),
-                                    width(link),
-                                    Tint.mix(Ink.FAINT, busy ? 0.7 : 0.4, Ink.STAGE),
-                                    Shape.Dash.SOLID);
-                    put(new Key(client.name(), link.node(), true, null), card, wire);
+                if (isBroken(link, node)) {
+                    Key key = new Key(client.name(), link.node(), true, null);
+                    Stroke stroke = new Stroke(WIDTH, BROKEN, Shape.Dash.DASHED);
+                    drawing.add(wire(key, box, box.centreY(), card, stroke));
                 }
-                continue;
-            }
-            for (TopicPartition id : named) {
-                Shape.Wire wire =
-                        new Shape.Wire(
-                                box.right(),
-                                box.centreY(),
-                                card.x(),
-                                brokers.wireY(link.node(), id),
-                                width(link),
-                                hueTint(id),
-                                Shape.Dash.SOLID);
-                put(new Key(client.name(), link.node(), true, id), card, wire);
+            } else if (client.isHere() && isUsed(client, link)) {
+                requestWires(client.name(), link, true, link.produced(), box, card);
             }
         }
     }
 
-    /// A wire to a broker that stopped while the client was using it.
-    private void broken(Link link, NodeView node, Box box, Box card) {
-        boolean wasUsed = link.lastAtMs() >= node.sinceMs() - BROKEN_FRESH_MS;
-        if (!wasUsed || content.nowMs() - node.sinceMs() > BROKEN_MS) {
-            return;
-        }
-        drawing.add(
-                pastOthers(
-                        card,
-                        new Shape.Wire(
-                                box.right(),
-                                box.centreY(),
-                                card.x(),
-                                brokers.headerY(node.id()),
-                                WIDTH,
-                                Tint.mix(Ink.DANGER, 0.5, Ink.STAGE),
-                                Shape.Dash.DASHED)));
+    /// Whether a broker stopped a short time ago, while the client was using it.
+    private boolean isBroken(Link link, NodeView node) {
+        return link.lastAtMs() >= node.sinceMs() - BROKEN_FRESH_MS
+                && content.nowMs() - node.sinceMs() <= BROKEN_MS;
+    }
+
+    /// A producer's idle connection has no wire.
+    private static boolean isUsed(ClientView client, Link link) {
+        return link.requestsPerSecond() > 0
+                || (link.connections() > 0 && !(client.produces() && link.produced().isEmpty()));
     }
 
     private void groupWires(GroupView group) {
@@ -237,11 +200,11 @@ final class LinkLines {
                     }
                 }
                 if (!read.isEmpty()) {
-                    readWires(client.name(), link, read, box, member.memberId());
+                    readWires(client.name(), link, read, box);
                 }
             }
         }
-        Box box = places.groups().get(group.name());
+        Box box = places.group(group.name());
         Box card = brokers.card(group.coordinator());
         NodeView coordinator = content.snapshot().node(group.coordinator());
         if (box != null
@@ -249,58 +212,54 @@ final class LinkLines {
                 && coordinator != null
                 && coordinator.isUp()
                 && group.state().isRebalancing()) {
-            drawing.add(
-                    pastOthers(
-                            card,
-                            new Shape.Wire(
-                                    card.right(),
-                                    brokers.headerY(group.coordinator()),
-                                    box.x(),
-                                    box.y() + 20,
-                                    WIDTH,
-                                    Tint.mix(Ink.WARNING, 0.55, Ink.STAGE),
-                                    Shape.Dash.DOTTED)));
+            Key key = new Key(group.name(), group.coordinator(), false, null);
+            Tint tint = Tint.mix(Ink.WARNING, 0.55, Ink.STAGE);
+            Stroke stroke = new Stroke(WIDTH, tint, Shape.Dash.DOTTED);
+            drawing.add(wire(key, box, box.y() + 20, card, stroke));
         }
     }
 
-    private void readWires(
-            String client,
-            Link link,
-            List<TopicPartition> read,
-            Box box,
-            @Nullable String memberId) {
-        NodeView node = content.snapshot().node(link.node());
+    private void readWires(String client, Link link, List<TopicPartition> read, Box box) {
         Box card = brokers.card(link.node());
-        if (node == null || card == null || !node.isUp() || link.connections() == 0) {
+        if (card != null && content.isUp(link.node()) && link.connections() > 0) {
+            requestWires(client, link, false, read, box, card);
+        }
+    }
+
+    /// These wires come and go with the requests. They end at the middle of the client's card, so
+    /// that a new one does not move the others.
+    private void requestWires(
+            String client, Link link, boolean writes, List<TopicPartition> ids, Box box, Box card) {
+        double width = width(link.requestsPerSecond(), WIDTH_MAX);
+        if (ids.isEmpty() || ids.size() > PARTITIONS_MAX) {
+            boolean isBusy = !ids.isEmpty() || link.requestsPerSecond() > 0;
+            Tint grey = Tint.mix(Ink.FAINT, isBusy ? 0.7 : 0.4, Ink.STAGE);
+            Stroke stroke = new Stroke(width, grey, Shape.Dash.SOLID);
+            put(new Key(client, link.node(), writes, null), box, box.centreY(), card, stroke);
             return;
         }
-        double endX = memberId == null ? box.x() : places.groupsX();
-        if (read.size() > PARTITIONS_MAX || read.isEmpty()) {
-            Shape.Wire wire =
-                    new Shape.Wire(
-                            card.right(),
-                            brokers.headerY(link.node()),
-                            endX,
-                            box.y() + 18,
-                            width(link),
-                            Tint.mix(Ink.FAINT, 0.6, Ink.STAGE),
-                            Shape.Dash.SOLID);
-            put(new Key(client, link.node(), false, null), card, wire);
-            return;
+        for (TopicPartition id : ids) {
+            Stroke stroke = new Stroke(width, hueTint(id, SHARE), Shape.Dash.SOLID);
+            put(new Key(client, link.node(), writes, id), box, box.centreY(), card, stroke);
         }
-        for (TopicPartition id : read) {
-            double y = memberId == null ? box.centreY() : places.chipY(memberId, id, box);
-            Shape.Wire wire =
-                    new Shape.Wire(
-                            card.right(),
-                            brokers.wireY(link.node(), id),
-                            endX,
-                            y,
-                            width(link),
-                            hueTint(id),
-                            Shape.Dash.SOLID);
-            put(new Key(client, link.node(), false, id), card, wire);
-        }
+    }
+
+    /// A wire from left to right. At the broker it ends at the partition's row, or at the header.
+    ///
+    /// @param box the client's card, with the wire's end at `y`
+    /// @param card the broker's
+    private Shape.Wire wire(Key key, Box box, double y, Box card, Stroke stroke) {
+        TopicPartition id = key.id();
+        double cardY = id == null ? brokers.headerY(key.node()) : brokers.wireY(key.node(), id);
+        double width = stroke.width();
+        Tint tint = stroke.tint();
+        return pastOthers(
+                card,
+                key.toBroker()
+                        ? new Shape.Wire(
+                                box.right(), y, card.x(), cardY, width, tint, stroke.dash())
+                        : new Shape.Wire(
+                                card.right(), cardY, box.x(), y, width, tint, stroke.dash()));
     }
 
     /// Leads a wire between two rows of cards when other cards are in its way.
@@ -319,21 +278,17 @@ final class LinkLines {
         return wire.through(new Shape.Wire.HorizontalRun(fromX, toX, geometry.besideRow(card, up)));
     }
 
-    private void put(Key key, Box card, Shape.Wire wire) {
-        Shape.Wire way = pastOthers(card, wire);
-        wires.put(key, way);
-        drawing.add(way);
+    private void put(Key key, Box box, double y, Box card, Stroke stroke) {
+        Shape.Wire wire = wire(key, box, y, card, stroke);
+        wires.put(key, wire);
+        drawing.add(wire);
     }
 
-    private Tint hueTint(TopicPartition id) {
-        return Tint.mix(Ink.hue(content.hue(id)), SHARE, Ink.STAGE);
+    private Tint hueTint(TopicPartition id, double share) {
+        return Tint.mix(Ink.hue(content.hue(id)), share, Ink.STAGE);
     }
 
     /// Grows with the logarithm of the request rate.
-    private static double width(Link link) {
-        return width(link.requestsPerSecond(), WIDTH_MAX);
-    }
-
     static double width(int requestsPerSecond, double most) {
         double decades = Math.log10(1 + requestsPerSecond / 10.0);
         double width = WIDTH * (1 + decades / 2);
@@ -361,37 +316,13 @@ final class LinkLines {
             }
         }
         Box card = brokers.card(node);
-        Box left = places.left(client);
-        if (geometry.hasTrunks() || card == null) {
+        Box left = atLeft ? places.left(client) : null;
+        Box box = left == null ? rightBox(client) : left;
+        if (geometry.hasTrunks() || card == null || box == null) {
             return null;
         }
-        double y = brokers.headerY(node);
-        Tint tint = Tint.mix(Ink.FAINT, 0.7, Ink.STAGE);
-        if (atLeft && left != null) {
-            return pastOthers(
-                    card,
-                    new Shape.Wire(
-                            left.right(),
-                            left.centreY(),
-                            card.x(),
-                            y,
-                            WIDTH,
-                            tint,
-                            Shape.Dash.DOTTED));
-        }
-        Box right = rightBox(client);
-        return right == null
-                ? null
-                : pastOthers(
-                        card,
-                        new Shape.Wire(
-                                card.right(),
-                                y,
-                                right.x(),
-                                right.centreY(),
-                                WIDTH,
-                                tint,
-                                Shape.Dash.DOTTED));
+        Stroke stroke = new Stroke(WIDTH, Tint.mix(Ink.FAINT, 0.7, Ink.STAGE), Shape.Dash.DOTTED);
+        return wire(new Key(client, node, left != null, null), box, box.centreY(), card, stroke);
     }
 
     private @Nullable Box rightBox(String client) {

@@ -1,76 +1,96 @@
 package dev.vitrine.ui.stage;
 
-import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
-/// Says in plain words what a producer of a lesson does, and what became of its records.
-final class ProducerSummary {
+/// Says what a producer does, and what became of its records.
+///
+/// @param width of the lines
+record ProducerSummary(DrawingBuilder drawing, ClientView producer, double width) {
     private static final double AIR = 5;
 
-    private ProducerSummary() {}
-
-    /// @param isShort whether to leave out what it does
-    static List<CardPart> of(
-            DrawingBuilder drawing,
-            ClientView producer,
-            StageOptions options,
-            double width,
-            boolean isShort) {
+    List<CardPart> parts(StageOptions options, ClientDetail detail) {
+        Produced results = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         List<CardPart> parts = new ArrayList<>();
-        if (producer.isHere() && !isShort) {
-            String does = does(producer, options);
-            parts.addAll(CardPart.Line.wrapped(drawing, does, TextStyle.BODY, Ink.MUTED, width));
-        }
-        Produced results = producer.produced();
-        if (results == null || results.sent() == 0) {
-            return parts;
-        }
-        parts.add(new CardPart.Space(AIR));
-        String sent = say("%s sent", NumberFormats.grouped(results.sent()));
-        // With acks=0 no broker says what it stored.
-        String known =
-                producer.asksForNoAnswer()
-                        ? sent
-                        : sent + ", " + count(english("%s stored"), results.acknowledged());
-        Ink ink = producer.isHere() ? Ink.TEXT : Ink.MUTED;
-        parts.addAll(CardPart.Line.wrapped(drawing, known, TextStyle.BODY, ink, width));
-        if (results.pending() > 0) {
-            String pending = count(english("%s waiting for an answer"), results.pending());
-            parts.addAll(
-                    CardPart.Line.wrapped(
-                            drawing, pending, TextStyle.STRONG, Ink.WARNING_TEXT, width));
-        }
-        if (results.failed() > 0) {
-            String failed = count(english("%s failed"), results.failed());
-            parts.addAll(
-                    CardPart.Line.wrapped(
-                            drawing, failed, TextStyle.STRONG, Ink.DANGER_TEXT, width));
+        if (!options.showsInternals()) {
+            if (producer.isHere() && detail == ClientDetail.FULL) {
+                parts.addAll(lines(does(options), TextStyle.BODY, Ink.MUTED));
+            }
+            parts.addAll(inWords(results));
+        } else if (producer.inApp()) {
+            parts.add(inOneLine(results));
         }
         if (results.lost() > 0) {
-            String lost = count(english("%s lost without an error"), results.lost());
-            parts.addAll(
-                    CardPart.Line.wrapped(drawing, lost, TextStyle.STRONG, Ink.DANGER_TEXT, width));
+            String lost = say("%s lost without an error", grouped(results.lost()));
+            parts.addAll(lines(lost, TextStyle.STRONG, Ink.DANGER_TEXT));
         }
         return parts;
     }
 
-    private static String count(String text, long count) {
-        return say(text, NumberFormats.grouped(count));
+    private List<CardPart> inWords(Produced results) {
+        List<CardPart> parts = new ArrayList<>();
+        if (results.sent() == 0) {
+            return parts;
+        }
+        parts.add(new CardPart.Space(AIR));
+        String sent = say("%s sent", grouped(results.sent()));
+        // With acks=0 no broker says what it stored.
+        String known =
+                producer.asksForNoAnswer()
+                        ? sent
+                        : sent + ", " + say("%s stored", grouped(results.acknowledged()));
+        parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Ink.TEXT : Ink.MUTED));
+        if (results.pending() > 0) {
+            String pending = say("%s waiting for an answer", grouped(results.pending()));
+            parts.addAll(lines(pending, TextStyle.STRONG, Ink.WARNING_TEXT));
+        }
+        if (results.failed() > 0) {
+            String failed = say("%s failed", grouped(results.failed()));
+            parts.addAll(lines(failed, TextStyle.STRONG, Ink.DANGER_TEXT));
+        }
+        return parts;
+    }
+
+    /// At a high rate records are pending in one frame and not in the next. One line for all
+    /// results keeps the card at its height.
+    private CardPart inOneLine(Produced results) {
+        boolean hasFailed = results.failed() > 0;
+        String done =
+                say(
+                        producer.asksForNoAnswer() ? "%s sent" : "%s acked",
+                        grouped(results.acknowledged()));
+        String rest =
+                hasFailed
+                        ? say("%s failed", grouped(results.failed()))
+                        : say("%s pending", grouped(results.pending()));
+        Ink ink = hasFailed ? Ink.DANGER_TEXT : Ink.MUTED;
+        CardPart.Line both =
+                new CardPart.Line(
+                        List.of(
+                                new CardPart.Span(done + " ·", TextStyle.SMALL, Ink.MUTED),
+                                new CardPart.Span(rest, TextStyle.SMALL, ink)));
+        return both.width(drawing) <= width
+                ? both
+                : CardPart.Line.of(hasFailed ? rest : done, TextStyle.SMALL, ink);
+    }
+
+    private List<CardPart> lines(String text, TextStyle style, Ink ink) {
+        return CardPart.Line.wrapped(drawing, text, style, ink, width);
     }
 
     /// Which answers it waits for once that is explained, otherwise how much it sends.
-    private static String does(ClientView producer, StageOptions options) {
+    private String does(StageOptions options) {
         String acks = producer.settings().getOrDefault("acks", "");
         if (options.explains(Term.ACKS) && !acks.isEmpty()) {
             return say(

@@ -69,13 +69,12 @@ record StageDrawing(
                         highlight,
                         input.highlight(),
                         contents);
-        SideCards sides =
-                SideCards.of(above, content, geometry, highlight, input.pointedOut(), received);
-        LinkLines lines =
-                new LinkLines(below, content, geometry, brokers, sides.places(), highlight);
-        lines.draw();
         brokers.draw();
-        sides.painter().run();
+        ClientPlaces places =
+                new ClientColumns(above, content, highlight, input.pointedOut(), received)
+                        .draw(geometry);
+        LinkLines lines = new LinkLines(below, content, geometry, brokers, places, highlight);
+        lines.draw();
         Legend legend = new Legend(above, input.palette(), geometry.legend());
         if (content.options().isLesson()) {
             // The lesson explains the signs.

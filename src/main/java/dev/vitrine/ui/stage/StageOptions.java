@@ -42,6 +42,12 @@ public record StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn,
         return terms.size() == Term.values().length;
     }
 
+    /// Whether every term is explained, also those that lessons leave out. Then clients show what
+    /// no term stands for: their settings and requests, their protocol, and outdated metadata.
+    boolean showsInternals() {
+        return showsAll() && explains(Term.INTERNAL_TOPIC);
+    }
+
     /// Whether a lesson has explained leader epochs, so that records have their colours.
     boolean coloursEpochs() {
         return isLesson && !showsAll() && terms.contains(Term.LEADER_EPOCH);

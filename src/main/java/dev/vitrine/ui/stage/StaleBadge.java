@@ -8,7 +8,6 @@ import dev.vitrine.projection.snapshot.ClientMetadata.Stale;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
@@ -28,7 +27,6 @@ record StaleBadge(String client, boolean over, String text, String tip) {
     static final long OVER_SHOWN_MS = 3_000;
 
     private static final int LINES_MAX = 5;
-    private static final double HEIGHT = 17;
 
     static @Nullable StaleBadge of(Snapshot snapshot, String client, long nowMs) {
         ClientMetadata metadata = snapshot.metadataOf(client);
@@ -82,39 +80,24 @@ record StaleBadge(String client, boolean over, String text, String tip) {
                         lasts);
     }
 
-    private TextStyle lettering() {
-        return over ? TextStyle.SMALL : TextStyle.SMALL_STRONG;
+    CardBadge badge() {
+        return new CardBadge(
+                text,
+                over ? TextStyle.SMALL : TextStyle.SMALL_STRONG,
+                over ? Ink.MUTED : Ink.WARNING_TEXT,
+                Tint.of(over ? Ink.CARD_BORDER : Ink.WARNING),
+                over ? Shape.Dash.DASHED : Shape.Dash.SOLID,
+                this::element);
     }
 
-    private Ink ink() {
-        return over ? Ink.MUTED : Ink.WARNING_TEXT;
-    }
-
-    /// With the gap before it.
-    double width(DrawingBuilder drawing) {
-        return drawing.badgeWidth(text(), lettering()) + 7;
-    }
-
-    void draw(DrawingBuilder drawing, double x, double centreY, Tint ground) {
-        Box box =
-                drawing.badge(
-                        x,
-                        centreY,
-                        HEIGHT,
-                        text(),
-                        lettering(),
-                        ink(),
-                        ground,
-                        Tint.of(over ? Ink.CARD_BORDER : Ink.WARNING),
-                        over ? Shape.Dash.DASHED : Shape.Dash.SOLID);
-        drawing.add(
-                new DrawnElement(
-                        "stale-" + client,
-                        DrawnElement.Role.BADGE,
-                        text(),
-                        over ? "WAS_STALE" : "STALE",
-                        tip,
-                        box,
-                        new Subject.OfClient(client)));
+    private DrawnElement element(Box box) {
+        return new DrawnElement(
+                "stale-" + client,
+                DrawnElement.Role.BADGE,
+                text,
+                over ? "WAS_STALE" : "STALE",
+                tip,
+                box,
+                new Subject.OfClient(client));
     }
 }

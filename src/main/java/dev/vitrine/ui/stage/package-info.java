@@ -13,7 +13,10 @@
 ///    `StageLogs` places the log (`LogScroll`, `StageLogElements`), and the package `ui.log` draws
 ///    it with what [RecordContents] knows
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
-/// 7. `ClientCards`, `GroupCards`, `MemberCard`: the columns at the sides, with `StaleBadge`
+/// 7. `ClientColumns`: the columns at the sides, and the `ClientDetail` that fits. For each
+///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with
+///    `ProducerSummary`, `ConsumerSummary` and `StaleBadge`. `GroupFrame` surrounds a group's cards
+///    and shows its `GroupHead`
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`
 /// 9. `Legend`, `Tooltips`: what everything means, in words

@@ -349,6 +349,10 @@ final class ClusterScript {
                         Event.OUTSIDE, nowMs, client, sent, acknowledged, failed, pending));
     }
 
+    void consumed(String client, long records) {
+        emit(new Event.ConsumerProgressed(Event.OUTSIDE, nowMs, client, records, 0, Map.of()));
+    }
+
     void connect(String client, int node, String software) {
         long connection = connections.size() + 1L;
         connections.put(client + "@" + node, connection);

@@ -166,6 +166,10 @@ public final class Exhibits {
         script.commit("analytics", orders0, 985);
         script.commit("analytics", orders1, 1_039);
         script.commit("analytics", orders2, 1_014);
+        script.consumed("billing-1", 993);
+        script.consumed("billing-2", 1_044);
+        script.consumed("billing-3", 1_011);
+        script.consumed("spark-0", 3_038);
     }
 
     private static void stable(ClusterScript script) {

@@ -154,7 +154,7 @@ final class LayoutFaults {
 
     private static boolean mustBeApart(DrawnElement below, DrawnElement above) {
         if (below.role() == Role.GROUP && above.role() == Role.CLIENT) {
-            // In a lesson, the card of a group holds those of its consumers.
+            // The frame of a group holds the cards of its consumers.
             return !below.bounds().contains(above.bounds());
         }
         return (CARDS.contains(below.role()) && CARDS.contains(above.role()))

@@ -216,7 +216,7 @@ class StageLevelsTest {
 
     @Test
     void membersOfGroupsThatDoNotFitAreCounted() {
-        Drawing drawing = draw(ZoomLevel.MATRIX, TROUBLE);
+        Drawing drawing = Canned.draw(StageLayout.at(ZoomLevel.MATRIX), TROUBLE, WIDTH, 700);
         assertThat(element(drawing, "members-billing").text()).isEqualTo("8 members");
         assertThat(element(drawing, "members-search").text()).isEqualTo("6 members");
         assertThat(element(drawing, "members-audit").text()).isEqualTo("4 members");

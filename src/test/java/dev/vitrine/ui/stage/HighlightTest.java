@@ -104,7 +104,7 @@ class HighlightTest {
     @Test
     void whereMembersAreOnlyCountedTheirGroupIsLit() {
         Exhibit dense = Stages.exhibit("ten-brokers");
-        Drawing drawing = draw(dense, new Subject.OfClient("audit-2"), dense.height());
+        Drawing drawing = draw(dense, new Subject.OfClient("audit-2"), 700);
         assertThat(lit(drawing)).containsExactly("group-audit");
     }
 

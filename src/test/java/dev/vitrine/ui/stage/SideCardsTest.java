@@ -46,7 +46,8 @@ class SideCardsTest {
     void everydayTextsStandWholeInAWindowOfUsualSize(String name, double height) {
         List<String> texts = texts(Stages.draw(name, WIDTH, height));
         assertThat(texts)
-                .contains("checkout", "acks=all · 120 rec/s", "billing", "billing-1", "spark-0")
+                .contains(
+                        "checkout", "acks=all · 120 rec/s", "group billing", "billing-1", "spark-0")
                 .noneMatch(text -> text.contains("…"));
     }
 
@@ -63,18 +64,8 @@ class SideCardsTest {
     }
 
     @Test
-    void inANarrowWindowNamesAreWholeAndTheStateStandsBelow() {
-        Drawing drawing = Stages.draw("failed-over", 640, 480);
-        assertThat(texts(drawing))
+    void inANarrowWindowNamesAndTheStateAreWhole() {
+        assertThat(texts(Stages.draw("failed-over", 640, 480)))
                 .contains("checkout", "acks=all · 120/s", "billing", "billing-3", "REBALANCING");
-        assertThat(label(drawing, "REBALANCING").box().y())
-                .isGreaterThan(label(drawing, "billing").box().bottom());
-    }
-
-    private static Shape.Label label(Drawing drawing, String text) {
-        return drawing.labels().stream()
-                .filter(label -> label.text().equals(text))
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -1,0 +1,71 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Function;
+
+/// A word in an outline at the name of a client or a group: `external`, `REBALANCING`.
+///
+/// @param element describes the badge at its place; null if it has no tooltip of its own
+record CardBadge(
+        String text,
+        TextStyle style,
+        Ink ink,
+        Tint edge,
+        Shape.Dash dash,
+        @Nullable Function<Box, DrawnElement> element) {
+    private static final double HEIGHT = 18;
+    private static final double HEIGHT_ON_EDGE = 16;
+    private static final double GAP = 6;
+
+    /// From the middle of the name up to the middle of a badge on the top edge.
+    private static final double RISE = 16;
+
+    CardBadge(String text, TextStyle style, Ink ink, Tint edge) {
+        this(text, style, ink, edge, Shape.Dash.SOLID, null);
+    }
+
+    /// Draws badges from the right end of a name's line. One that would cut the name goes onto the
+    /// edge above it, so a badge never changes the height of a card.
+    ///
+    /// @param badges the most important first
+    /// @param nameWidth the part of the line that stays free
+    /// @return the width that is left of the line
+    static double drawAll(
+            DrawingBuilder drawing,
+            List<CardBadge> badges,
+            Box line,
+            double nameWidth,
+            Tint ground) {
+        double beside = line.width();
+        double above = line.width();
+        for (CardBadge badge : badges) {
+            double width = drawing.badgeWidth(badge.text, badge.style);
+            if (nameWidth + GAP + width <= beside) {
+                badge.draw(drawing, line.x() + beside - width, line.centreY(), HEIGHT, ground);
+                beside -= width + GAP;
+            } else if (width <= above) {
+                double y = line.centreY() - RISE;
+                badge.draw(drawing, line.x() + above - width, y, HEIGHT_ON_EDGE, ground);
+                above -= width + GAP;
+            }
+        }
+        return beside;
+    }
+
+    private void draw(DrawingBuilder drawing, double x, double y, double height, Tint ground) {
+        Box box = drawing.badge(x, y, height, text, style, ink, ground, edge, dash);
+        if (element != null) {
+            drawing.add(element.apply(box));
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The card of a client: what it says, and how it is drawn. [ClientSummary] makes it.
+///
+/// @param badges at the name, the most important first
+/// @param asides texts for the place beside the name, the longest first; the first that fits is
+///   shown
+/// @param parts below the name
+/// @param extras the records that it received, and controls: they come and go, and the card grows
+///   downwards for them
+record ClientCard(
+        StageClient client,
+        StageOptions options,
+        ClientDetail detail,
+        List<CardBadge> badges,
+        List<String> asides,
+        List<CardPart> parts,
+        List<CardPart> extras)
+        implements ColumnItem {
+    static final double RADIUS = 11;
+    private static final double ROW_RADIUS = 6;
+    private static final double PADDING = 12;
+    private static final double ROW_PADDING = 4;
+
+    /// Above the name and below the last part.
+    private static final double AIR = 9;
+
+    private static final double NAME = 20;
+    private static final double ASIDE_GAP = 8;
+
+    /// The width for the parts of a card.
+    static double inner(double width) {
+        return width - 2 * PADDING;
+    }
+
+    /// The height of a client in a frame when it has nothing but its name.
+    static double heightMin(ClientDetail detail) {
+        if (detail.countsMembers()) {
+            return 0;
+        }
+        return detail == ClientDetail.ROW ? NAME : NAME + 2 * AIR;
+    }
+
+    @Override
+    public double height() {
+        return basicHeight() + CardPart.heightOf(extras);
+    }
+
+    @Override
+    public double basicHeight() {
+        return heightMin(detail) + CardPart.heightOf(parts);
+    }
+
+    boolean isRow() {
+        return detail == ClientDetail.ROW;
+    }
+
+    @Override
+    public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+        places.add(client, box);
+        Tint ground = plate(drawing, box, client.isLit(highlight));
+        drawing.add(element(box));
+        double padding = isRow() ? ROW_PADDING : PADDING;
+        double top = box.y() + (isRow() ? 0 : AIR);
+        Box line = new Box(box.x() + padding, top, box.width() - 2 * padding, NAME);
+        nameLine(drawing, line, ground);
+        CardPart.drawAll(drawing, all(), line.x(), line.bottom(), line.width(), ground);
+    }
+
+    /// @return the colour behind the texts
+    private Tint plate(DrawingBuilder drawing, Box box, boolean selected) {
+        if (isRow() && !selected) {
+            return Tint.of(Ink.STAGE);
+        }
+        Tint ground = Tint.mix(Ink.CARD, client.isHere() ? 1 : 0.45, Ink.STAGE);
+        drawing.add(
+                new Shape.Plate(
+                        box,
+                        isRow() ? ROW_RADIUS : RADIUS,
+                        ground,
+                        Tint.of(selected ? Ink.ACCENT : Ink.CARD_BORDER),
+                        selected ? 2 : 1,
+                        client.isHere() || selected ? Shape.Dash.SOLID : Shape.Dash.DASHED));
+        return ground;
+    }
+
+    private void nameLine(DrawingBuilder drawing, Box line, Tint ground) {
+        TextStyle style = isRow() ? TextStyle.SMALL_STRONG : TextStyle.TITLE;
+        TextStyle asideStyle = isRow() ? TextStyle.SMALL : TextStyle.BODY;
+        double y = line.centreY();
+        double nameWidth = drawing.width(name(), style);
+        // A row has no edge for a badge, so its name gives way.
+        double width = CardBadge.drawAll(drawing, badges, line, isRow() ? 0 : nameWidth, ground);
+        Ink ink = client.isHere() ? Ink.TEXT : Ink.MUTED;
+        drawing.label(line.x(), y, drawing.fit(name(), width, style), style, ink, ground);
+        for (String aside : asides) {
+            if (drawing.width(aside, asideStyle) <= width - nameWidth - ASIDE_GAP) {
+                drawing.labelRight(line.x() + width, y, aside, asideStyle, Ink.MUTED, ground);
+                return;
+            }
+        }
+    }
+
+    private List<CardPart> all() {
+        return Stream.concat(parts.stream(), extras.stream()).toList();
+    }
+
+    /// With the internals it is the exact client id, as in the views and in a terminal.
+    private String name() {
+        return options.showsInternals() ? client.name() : TurnControl.nameOf(client.name());
+    }
+
+    /// With the internals a click on a member selects the member, which is more exact than its
+    /// client id.
+    private DrawnElement element(Box box) {
+        GroupView group = client.group();
+        MemberView member = client.member();
+        if (options.showsInternals() && group != null && member != null) {
+            return new DrawnElement(
+                    "member-" + member.memberId(),
+                    DrawnElement.Role.MEMBER,
+                    name(),
+                    member.assignment().isEmpty() ? "IDLE" : "OWNS",
+                    Tooltips.of(group, member, client.lags()),
+                    box,
+                    new Subject.OfMember(group.name(), member.memberId()));
+        }
+        ClientView view = client.view();
+        return new DrawnElement(
+                "client-" + client.name(),
+                DrawnElement.Role.CLIENT,
+                name(),
+                client.isHere() ? "HERE" : "GONE",
+                options.showsInternals() && view != null ? Tooltips.of(view) : plainTip(),
+                box,
+                new Subject.OfClient(client.name()));
+    }
+
+    /// All that the card says, and the client id, which the card shows with a capital.
+    private String plainTip() {
+        List<String> lines = new ArrayList<>();
+        lines.add(say("client id %s", client.name()));
+        asides.stream().findFirst().ifPresent(lines::add);
+        all().forEach(part -> lines.add(part.text()));
+        lines.removeIf(String::isEmpty);
+        return String.join("\n", lines);
+    }
+}

@@ -1,0 +1,276 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// Lays out and draws the clients: producers at the left of the brokers, and consumers at the right
+/// in the frames of their groups. A column that is too low first shows less [ClientDetail], and
+/// then leaves clients out.
+final class ClientColumns {
+    /// The longest list of received records.
+    private static final int RECEIVED_MAX = 8;
+
+    private static final double GAP_MIN = 14;
+    private static final double GAP_MAX = 48;
+
+    /// What the columns keep free above the note on requests, which comes with the internals.
+    private static final double NOTE_AIR = 8;
+
+    private final DrawingBuilder drawing;
+    private final StageContent content;
+    private final StageOptions options;
+    private final Highlight highlight;
+    private final List<Subject> pointedOut;
+    private final ClientSummary summary;
+    private final ClientPlaces places = new ClientPlaces();
+
+    /// The reasons to keep an item in a column that is too low, the weakest first.
+    private enum Rank {
+        ENDED,
+        ENDED_AND_USES_THE_SUBJECT,
+        RUNS,
+        RUNS_AND_USES_THE_SUBJECT,
+        /// It is selected or pointed at, or the student is to start it.
+        IS_THE_SUBJECT
+    }
+
+    ClientColumns(
+            DrawingBuilder drawing,
+            StageContent content,
+            Highlight highlight,
+            List<Subject> pointedOut,
+            ReceivedRecords received) {
+        this.drawing = drawing;
+        this.content = content;
+        this.options = content.options();
+        this.highlight = highlight;
+        this.pointedOut = pointedOut;
+        this.summary =
+                new ClientSummary(
+                        drawing, content, received, TurnControl.of(options, content.snapshot()));
+    }
+
+    /// @return where the cards are
+    ClientPlaces draw(StageGeometry geometry) {
+        Box left = column(geometry.clients());
+        Box right = column(geometry.groups());
+        draw(left, producers(left));
+        draw(right, consumers(right));
+        return places;
+    }
+
+    private Box column(Box whole) {
+        double height = whole.height() - (options.showsInternals() ? NOTE_AIR : 0);
+        return new Box(whole.x(), whole.y(), whole.width(), height);
+    }
+
+    private List<ColumnItem> producers(Box column) {
+        List<StageClient> clients = StageClient.left(content);
+        List<ColumnItem> full = producers(clients, ClientDetail.FULL, column.width());
+        return full.size() == 1 || needed(full) <= column.height()
+                ? full
+                : producers(clients, ClientDetail.SHORT, column.width());
+    }
+
+    private List<ColumnItem> producers(
+            List<StageClient> clients, ClientDetail detail, double width) {
+        List<ColumnItem> items = new ArrayList<>();
+        clients.forEach(client -> items.add(summary.card(client, detail, 0, width)));
+        addOutlines(items, true);
+        return items;
+    }
+
+    /// The room that is left at full detail is for the records that they received.
+    private List<ColumnItem> consumers(Box column) {
+        List<StageClient> clients = StageClient.right(content);
+        List<ClientDetail> details = ClientDetail.allowedBy(options);
+        for (ClientDetail detail : details.subList(0, details.size() - 1)) {
+            if (clients.size() * ClientCard.heightMin(detail) > column.height()) {
+                continue;
+            }
+            List<ColumnItem> items = consumers(clients, detail, 0, column.width());
+            double spare = column.height() - needed(items);
+            if (spare >= 0) {
+                double each = spare / Math.max(1, clients.size()) - ConsumerSummary.LIST_AIR;
+                int records = Math.min(RECEIVED_MAX, (int) (each / CardPart.Line.HEIGHT));
+                return detail == ClientDetail.FULL && records > 0
+                        ? consumers(clients, detail, records, column.width())
+                        : items;
+            }
+        }
+        return consumers(clients, details.getLast(), 0, column.width());
+    }
+
+    private List<ColumnItem> consumers(
+            List<StageClient> clients, ClientDetail detail, int records, double width) {
+        List<ColumnItem> items = new ArrayList<>();
+        Map<String, List<StageClient>> groups = new LinkedHashMap<>();
+        if (options.showsInternals()) {
+            content.groups().forEach(group -> groups.put(group.name(), new ArrayList<>()));
+        }
+        for (StageClient client : clients) {
+            if (isInFrame(client, detail)) {
+                groups.computeIfAbsent(client.groupName(), _ -> new ArrayList<>()).add(client);
+            } else {
+                items.add(summary.card(client, detail.alone(), records, width));
+            }
+        }
+        groups.forEach((name, own) -> items.add(frame(name, own, detail, records, width)));
+        addOutlines(items, false);
+        return items;
+    }
+
+    /// With the internals a frame stands for a group that a coordinator has, and a count for its
+    /// members.
+    private boolean isInFrame(StageClient client, ClientDetail detail) {
+        if (options.showsInternals()) {
+            return detail.countsMembers() ? client.member() != null : client.group() != null;
+        }
+        return options.explains(Term.CONSUMER_GROUP) && !client.groupName().isEmpty();
+    }
+
+    private GroupFrame frame(
+            String name,
+            List<StageClient> clients,
+            ClientDetail detail,
+            int records,
+            double width) {
+        GroupView group = content.snapshot().group(name);
+        GroupHead head = new GroupHead(name, group, options);
+        List<ClientCard> cards = new ArrayList<>();
+        if (!detail.countsMembers()) {
+            double cardWidth = width - 2 * GroupFrame.PADDING;
+            clients.forEach(client -> cards.add(summary.card(client, detail, records, cardWidth)));
+        }
+        List<CardPart> lines = head.lines(drawing, detail, GroupFrame.inner(width));
+        return new GroupFrame(head, lines, clients, cards);
+    }
+
+    /// Adds the places of the clients that the student is to start, or says that a column is empty.
+    private void addOutlines(List<ColumnItem> items, boolean produces) {
+        for (TurnControl control : summary.controls()) {
+            if (control.produces() == produces
+                    && content.snapshot().client(control.client()) == null) {
+                items.add(new ColumnItem.Outline(control.words(), control));
+            }
+        }
+        if (items.isEmpty() && options.showsInternals()) {
+            String words = say(produces ? "no producer yet" : "no consumer yet");
+            items.add(new ColumnItem.Outline(words, null));
+        }
+    }
+
+    private static double needed(List<ColumnItem> items) {
+        return items.stream().mapToDouble(ColumnItem::height).sum()
+                + GAP_MIN * Math.max(0, items.size() - 1);
+    }
+
+    private void draw(Box column, List<ColumnItem> items) {
+        List<ColumnItem> shown = fitting(items, column.height());
+        double[] tops = tops(column, shown);
+        for (int i = 0; i < tops.length; i++) {
+            ColumnItem item = shown.get(i);
+            Box box = new Box(column.x(), tops[i], column.width(), item.height());
+            item.draw(drawing, box, highlight, places);
+        }
+        if (shown.size() < items.size()) {
+            String more = "+ " + say("%s more", NumberFormats.grouped(items.size() - shown.size()));
+            Tint ground = Tint.of(Ink.STAGE);
+            drawing.label(
+                    column.x(), column.bottom() + 8, more, TextStyle.SMALL, Ink.MUTED, ground);
+        }
+    }
+
+    /// Leaves out items until the rest fits or only one is left: those of the lowest rank first,
+    /// and among them the last.
+    private List<ColumnItem> fitting(List<ColumnItem> items, double room) {
+        double needed = needed(items);
+        if (needed <= room) {
+            return items;
+        }
+        List<Rank> ranks = items.stream().map(this::rank).toList();
+        List<Integer> kept = new ArrayList<>(IntStream.range(0, items.size()).boxed().toList());
+        kept.sort(Comparator.comparing(ranks::get, Comparator.reverseOrder()));
+        while (kept.size() > 1 && needed > room) {
+            needed -= items.get(kept.removeLast()).height() + GAP_MIN;
+        }
+        return kept.stream().sorted().map(items::get).toList();
+    }
+
+    private Rank rank(ColumnItem item) {
+        return switch (item) {
+            case ColumnItem.Outline _ -> Rank.IS_THE_SUBJECT;
+            case ClientCard card -> rank(List.of(card.client()));
+            case GroupFrame frame -> {
+                Subject group = new Subject.OfGroup(frame.head().name());
+                boolean isSubject = highlight.has(group) || pointedOut.contains(group);
+                yield isSubject ? Rank.IS_THE_SUBJECT : rank(frame.clients());
+            }
+        };
+    }
+
+    private Rank rank(List<StageClient> clients) {
+        if (clients.stream().anyMatch(this::isSubject)) {
+            return Rank.IS_THE_SUBJECT;
+        }
+        boolean uses =
+                clients.stream().flatMap(each -> each.topics().stream()).anyMatch(this::isSubject);
+        if (clients.stream().anyMatch(StageClient::isHere)) {
+            return uses ? Rank.RUNS_AND_USES_THE_SUBJECT : Rank.RUNS;
+        }
+        return uses ? Rank.ENDED_AND_USES_THE_SUBJECT : Rank.ENDED;
+    }
+
+    private boolean isSubject(StageClient client) {
+        return client.isLit(highlight) || pointedOut.contains(new Subject.OfClient(client.name()));
+    }
+
+    /// Whether a lesson points at a topic or at one of its partitions.
+    private boolean isSubject(String topic) {
+        return pointedOut.contains(new Subject.OfTopic(topic))
+                || pointedOut.stream()
+                        .anyMatch(thing ->
+                                thing instanceof Subject.OfPartition partition
+                                        && partition.topic().equals(topic));
+    }
+
+    /// Spreads the items over the column by their basic heights. An item that has grown pushes the
+    /// ones below down, and up again where the column ends.
+    private static double[] tops(Box column, List<ColumnItem> items) {
+        double basic = items.stream().mapToDouble(ColumnItem::basicHeight).sum();
+        double gap =
+                StageGeometry.clamp(
+                        (column.height() - basic) / (items.size() + 1), GAP_MIN, GAP_MAX);
+        double next =
+                column.y() + Math.max(0, (column.height() - basic - gap * (items.size() - 1)) / 2);
+        double[] tops = new double[items.size()];
+        double free = column.y();
+        for (int i = 0; i < tops.length; i++) {
+            tops[i] = Math.round(Math.max(next, free));
+            next += items.get(i).basicHeight() + gap;
+            free = tops[i] + items.get(i).height() + GAP_MIN;
+        }
+        double end = column.bottom();
+        for (int i = tops.length - 1; i >= 0; i--) {
+            tops[i] = Math.floor(Math.min(tops[i], end - items.get(i).height()));
+            end = tops[i] - GAP_MIN;
+        }
+        return tops;
+    }
+}

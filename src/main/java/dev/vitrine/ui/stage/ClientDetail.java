@@ -1,0 +1,37 @@
+package dev.vitrine.ui.stage;
+
+import java.util.List;
+
+/// How much the cards of a column say, most first. A column has the most detail in which all its
+/// cards fit.
+enum ClientDetail {
+    FULL,
+    /// Without what a client does. The number of records that it has read is beside its name.
+    SHORT,
+    /// A consumer has only its name and what is beside it.
+    NAME,
+    /// A member of a group is a low row, with the number of its partitions and its lag.
+    ROW,
+    /// A group counts its members.
+    COUNT,
+    /// The number of members and the lag share a line.
+    BRIEF;
+
+    /// Rows and counts have no room for a client's buttons and records. So a stage without the
+    /// internals leaves out whole groups instead.
+    static List<ClientDetail> allowedBy(StageOptions options) {
+        return options.showsInternals()
+                ? List.of(FULL, SHORT, ROW, COUNT, BRIEF)
+                : List.of(FULL, SHORT, NAME);
+    }
+
+    /// Whether the members of a group have no cards.
+    boolean countsMembers() {
+        return this == COUNT || this == BRIEF;
+    }
+
+    /// The detail of a card that is in no frame.
+    ClientDetail alone() {
+        return compareTo(NAME) > 0 ? NAME : this;
+    }
+}

@@ -1,0 +1,123 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Link;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Makes the card of a client from the snapshot. [ProducerSummary] and [ConsumerSummary] have what
+/// only one kind of client says.
+///
+/// @param controls those of the student's turn
+record ClientSummary(
+        DrawingBuilder drawing,
+        StageContent content,
+        ReceivedRecords received,
+        List<TurnControl> controls) {
+    /// @param records how many of the records that it received the card may list
+    /// @param cardWidth of the whole card
+    ClientCard card(StageClient client, ClientDetail detail, int records, double cardWidth) {
+        StageOptions options = content.options();
+        ClientView view = client.view();
+        double width = ClientCard.inner(cardWidth);
+        List<String> asides = List.of();
+        List<CardPart> parts = new ArrayList<>();
+        List<CardPart> extras = new ArrayList<>();
+        if (view != null && options.showsInternals() && hasSettingsLine(client, detail)) {
+            parts.add(CardPart.Line.firstThatFits(drawing, settings(view), Ink.MUTED, width));
+        }
+        if (client.kind() == StageClient.Kind.CONSUMER) {
+            ConsumerSummary consumer = new ConsumerSummary(content, client);
+            asides = consumer.asides(detail);
+            parts.addAll(consumer.parts(drawing, detail, width));
+            extras.addAll(consumer.received(received, records));
+        } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
+            parts.addAll(new ProducerSummary(drawing, view, width).parts(options, detail));
+        }
+        if (view != null && !view.isHere()) {
+            asides = List.of(say(view.exception().isEmpty() ? "closed" : "error"));
+        }
+        for (TurnControl control : controls) {
+            if (control.client().equals(client.name())) {
+                extras.add(new CardPart.Button(control));
+            }
+        }
+        return new ClientCard(
+                client, options, detail, badges(client, detail), asides, parts, extras);
+    }
+
+    private List<CardBadge> badges(StageClient client, ClientDetail detail) {
+        List<CardBadge> badges = new ArrayList<>();
+        if (!content.options().showsInternals()) {
+            return badges;
+        }
+        StaleBadge stale = StaleBadge.of(content.snapshot(), client.name(), content.nowMs());
+        if (stale != null) {
+            badges.add(stale.badge());
+        }
+        ClientView view = client.view();
+        if (view != null && !view.inApp() && detail != ClientDetail.ROW) {
+            Tint edge = Tint.of(Ink.CARD_BORDER);
+            badges.add(new CardBadge(say("external"), TextStyle.SMALL, Ink.MUTED, edge));
+        }
+        return badges;
+    }
+
+    /// A member needs the room for its partitions, and a producer of the app for its results.
+    private static boolean hasSettingsLine(StageClient client, ClientDetail detail) {
+        ClientView view = client.view();
+        boolean hasResults = view != null && view.inApp() && view.produces();
+        return client.member() == null
+                && detail != ClientDetail.ROW
+                && (detail == ClientDetail.FULL || !hasResults);
+    }
+
+    /// The line with a client's settings, or with why it has ended, from the longest to the
+    /// shortest. A setting is left out rather than cut; the tooltip has all of them.
+    private static List<String> settings(ClientView client) {
+        if (!client.isHere()) {
+            return List.of(client.gone().isEmpty() ? say("disconnected") : say(client.gone()));
+        }
+        if (!client.inApp()) {
+            int requests = client.links().stream().mapToInt(Link::requestsPerSecond).sum();
+            String rate = say("%s req/s", requests);
+            return List.of(does(client) + " · " + rate, rate);
+        }
+        List<String> words = new ArrayList<>();
+        client.settings().forEach((key, value) -> words.add(setting(key, value)));
+        List<String> lines = new ArrayList<>();
+        for (int count = words.size(); count > 0; count--) {
+            String line = String.join(" · ", words.subList(0, count));
+            lines.add(line);
+            lines.add(line.replace(" rec/s", "/s"));
+        }
+        return lines;
+    }
+
+    private static String does(ClientView client) {
+        if (client.produces()) {
+            return say(client.consumes() ? "writes, reads" : "writes");
+        }
+        if (client.consumes()) {
+            return say("reads");
+        }
+        return say(client.administers() ? "admin" : "connected");
+    }
+
+    private static String setting(String key, String value) {
+        if (value.isEmpty()) {
+            return key;
+        }
+        if (key.equals("protocol") && value.equals("assigned")) {
+            return say("no group");
+        }
+        return value.indexOf(' ') >= 0 ? value : key + "=" + value;
+    }
+}

@@ -1,0 +1,111 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.GroupProtocol;
+import dev.vitrine.projection.snapshot.GroupState;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.LagText;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Says what is explained about a group, for the head of its frame.
+///
+/// @param group null while no coordinator knows it
+record GroupHead(String name, @Nullable GroupView group, StageOptions options) {
+    /// Its state. Without the internals only a rebalance is worth a word.
+    List<CardBadge> badges() {
+        if (group == null || !options.explains(Term.REBALANCE)) {
+            return List.of();
+        }
+        GroupState state = group.state();
+        if (state.isRebalancing()) {
+            return badge(say("REBALANCING"), Ink.WARNING_TEXT, Ink.WARNING);
+        }
+        String word = state.toString().toUpperCase(Locale.ROOT);
+        Ink ink = state == GroupState.STABLE ? Ink.GOOD_TEXT : Ink.MUTED;
+        return options.showsInternals() && !word.isEmpty() ? badge(word, ink, ink) : List.of();
+    }
+
+    private static List<CardBadge> badge(String word, Ink ink, Ink edge) {
+        Tint tint = Tint.mix(edge, 0.5, Ink.STAGE);
+        return List.of(new CardBadge(word, TextStyle.SMALL_STRONG, ink, tint));
+    }
+
+    /// The lines below its name. Their number does not depend on the group's state. Where members
+    /// are counted, the last line does that.
+    List<CardPart> lines(DrawingBuilder drawing, ClientDetail detail, double width) {
+        if (group == null || !options.showsInternals()) {
+            boolean hasLine = options.explains(Term.GENERATION) || options.explains(Term.LAG);
+            return hasLine
+                    ? List.of(CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED))
+                    : List.of();
+        }
+        List<CardPart> lines = new ArrayList<>();
+        lines.add(CardPart.Line.firstThatFits(drawing, protocol(group), Ink.MUTED, width));
+        if (detail != ClientDetail.BRIEF) {
+            lines.add(new CardPart.GroupLag(group));
+        }
+        if (detail.countsMembers()) {
+            String count = count(group, detail == ClientDetail.BRIEF);
+            lines.add(CardPart.Line.of(count, TextStyle.BODY, Ink.TEXT));
+        }
+        return lines;
+    }
+
+    String title() {
+        return say("group %s", name);
+    }
+
+    String tip() {
+        return group != null && options.showsInternals()
+                ? Tooltips.of(group)
+                : (title() + "\n" + explained()).strip();
+    }
+
+    /// Its generation and its lag, as far as they are explained.
+    private String explained() {
+        List<String> words = new ArrayList<>();
+        if (group != null && options.explains(Term.GENERATION)) {
+            words.add(say("generation %s", grouped(group.generation())));
+        }
+        if (group != null && options.explains(Term.LAG) && group.isLagKnown()) {
+            words.add(say("lag %s", LagText.total(group.lags())));
+        }
+        return String.join(" · ", words);
+    }
+
+    /// The protocol, the assignor and the generation or epoch, from the longest to the shortest.
+    private static List<String> protocol(GroupView group) {
+        if (group.protocol() != GroupProtocol.CLASSIC) {
+            String epoch = say("epoch %s", group.generation());
+            return List.of(
+                    say("consumer protocol") + " · " + epoch,
+                    say("consumer") + " · " + epoch,
+                    epoch);
+        }
+        String generation = say("gen %s", group.generation());
+        String classic = say("classic") + " · ";
+        String assignor = group.assignor().isEmpty() ? "" : group.assignor() + " · ";
+        return List.of(classic + assignor + generation, classic + generation, generation);
+    }
+
+    /// The number of members, and how many of them have no partitions.
+    private static String count(GroupView group, boolean withLag) {
+        int members = group.members().size();
+        long idle = group.members().stream().filter(each -> each.assignment().isEmpty()).count();
+        return say("%s {member|members}", grouped(members))
+                + (idle == 0 ? "" : " · " + say("%s idle", grouped(idle)))
+                + (withLag ? " · " + say("lag %s", LagText.total(group.lags())) : "");
+    }
+}
