@@ -133,10 +133,7 @@ public final class Projector implements Copyable {
             case Event.GroupTopicChanged e -> {}
             case Event.GroupEpochBumped e -> groups.bumped(e);
             case Event.TargetAssignmentComputed e -> groups.targeted(e);
-            case Event.MemberReconciled e -> {
-                groups.reconciled(e);
-                clientMetadata.onGroupChanged(e.group(), e.atMs());
-            }
+            case Event.MemberReconciled e -> groups.reconciled(e);
             case Event.OffsetCommitted e -> groups.committed(e);
             case Event.OffsetsForgotten e -> groups.forgotten(e);
             case Event.GroupDeleted e -> groups.deleted(e);

@@ -92,8 +92,7 @@ final class ChangeLog implements Copyable {
     /// Adds a change with all its causes, the main one first.
     ///
     /// @param causes none when they are unknown
-    /// @return its number
-    long add(
+    void add(
             long atMs,
             Kind kind,
             Subject about,
@@ -107,7 +106,6 @@ final class ChangeLog implements Copyable {
             List<Long> others = List.copyOf(causes.subList(1, causes.size()));
             ring.replace(seq, change -> change.alsoCausedBy(others));
         }
-        return seq;
     }
 
     /// Sets the cause of a change that came before its cause.

@@ -81,11 +81,6 @@ public record ClusterChange(
         return because.toString();
     }
 
-    /// The whole reason in words; empty when none was given.
-    public String reason() {
-        return setting.isEmpty() ? why() : why() + " " + setting;
-    }
-
     /// Whether this change is about the subject, or about a part of it.
     public boolean concerns(Subject subject) {
         return about.equals(subject)
