@@ -90,8 +90,12 @@ final class ReplicaCauses implements Copyable {
         changes.effect(new ChangeEffect.LogTruncated(e.node()));
     }
 
+    /// A segment below the known start moves nothing, so its reason explains no later move.
     void segmentDeleted(Event.SegmentDeleted e) {
-        deleted.put(new TopicPartition(e.topic(), e.partition()), e.why());
+        TopicPartition id = new TopicPartition(e.topic(), e.partition());
+        if (e.lastOffset() >= starts.getOrDefault(id, 0L)) {
+            deleted.put(id, e.why());
+        }
     }
 
     /// Every replica emits it; the first event counts.

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Chains of causes, told by hand with the engine's sentences.
 final class CauseChainTest extends EventsByHand {
@@ -656,6 +657,149 @@ final class CauseChainTest extends EventsByHand {
         applied(Reason.NONE);
         partition(List.of(1), 1, 2, new Reason.BrokerUnfenced(1));
         assertThat(text(why(ORDERS_0)).get(1)).isEqualTo("the controller unfences broker 1");
+    }
+
+    @Test
+    void theFirstLineOfARunHasItsChain() {
+        Snapshot snapshot = projector.snapshot();
+
+        CauseChain why =
+                CauseChain.of(snapshot.diagnostics().changes(), snapshot.activity().getFirst());
+
+        assertThat(text(Objects.requireNonNull(why))).containsExactly("broker 1 starts");
+    }
+
+    @Test
+    void ofManyMembersThatJoinOnlyTheFirstAreShownAsCauses() {
+        Subject billing = new Subject.OfGroup("billing");
+        group("Empty", 0);
+        group("PreparingRebalance", 0, "a", "b", "c", "d", "e");
+        assertThat(why(billing).others())
+                .map(other -> other.links().getFirst().text())
+                .containsExactly(
+                        "b joins group billing", "c joins group billing", "d joins group billing");
+
+        group("CompletingRebalance", 1, "a", "b", "c", "d", "e", "f", "g");
+        assertThat(why(billing).others()).hasSize(CauseChain.OTHERS_MAX);
+    }
+
+    @Test
+    void changeThatANodeDidNotFinishApplyingEndsWithTheNode() {
+        emit(new Event.TopicCreated(1, now, "clicks", "id-1", Map.of()));
+        kill(1);
+        applied(Reason.NONE);
+
+        assertThat(projector.snapshot().diagnostics().changes().getLast().text())
+                .isEqualTo("broker 1 is killed");
+    }
+
+    @Test
+    void causeThatWasDroppedBeforeItsEffectCameIsForgottenAndNotUnknown() {
+        kill(1);
+        for (int i = 0; i < SnapshotLimits.CHANGES_MAX; i++) {
+            emit(new Event.NodePaused(2, now, i % 2 == 0));
+        }
+        fence(1);
+
+        assertThat(why(new Subject.OfNode(1)).end()).isEqualTo(CauseChain.End.FORGOTTEN);
+    }
+
+    @Test
+    void leavingNoLongerExplainsTheErrorsOfAMemberThatIsBack() {
+        group("Stable", 1, "checkout");
+        leaves("checkout", "closed");
+        joins("checkout");
+
+        answer("Heartbeat", "UNKNOWN_MEMBER_ID", "billing", Map.of());
+
+        assertThat(kinds(why(new Subject.OfClient("checkout")))).containsExactly(Kind.ERROR);
+    }
+
+    @Test
+    void errorWithoutPartitionsIsAboutTheFirstOneOfTheLastRequestOfItsKind() {
+        answer("Produce", "NONE", "", Map.of("orders", List.of(0, 1)));
+        answer("Fetch", "NONE", "", Map.of("clicks", List.of(0)));
+        emit(new Event.TopicDeleted(1, now, "orders", "id"));
+        applied(Reason.NONE);
+
+        answer("Produce", "UNKNOWN_TOPIC_ID", "", Map.of());
+
+        assertThat(text(why(new Subject.OfClient("checkout"))))
+                .containsExactly(
+                        "broker 1 answers checkout's Produce of orders-0: UNKNOWN_TOPIC_ID",
+                        "topic orders is deleted");
+    }
+
+    @Test
+    void sameErrorIsANewChangeAfterFiveSeconds() {
+        for (long atMs : new long[] {10_000, 14_000, 15_000}) {
+            now = atMs;
+            answer("Produce", "CORRUPT_MESSAGE", "orders-0", Map.of("orders", List.of(0)));
+        }
+
+        assertThat(projector.snapshot().diagnostics().changes())
+                .filteredOn(change -> change.kind() == Kind.ERROR)
+                .hasSize(2);
+    }
+
+    @Test
+    void limitThatATopicDoesNotSetGoesBackToTheSettingOfAllBrokers() {
+        emit(new Event.ConfigChanged(1, now, "all brokers", "message.max.bytes", "100"));
+        applied(Reason.NONE);
+
+        answer("Produce", "MESSAGE_TOO_LARGE", "orders-0", Map.of("orders", List.of(0)));
+
+        assertThat(text(why(new Subject.OfClient("checkout"))))
+                .endsWith("message.max.bytes of all brokers is set to 100");
+    }
+
+    @Test
+    void truncationThatRemovesNothingIsNoChange() {
+        emit(new Event.LogTruncated(2, now, "orders", 0, 10, 10));
+
+        assertThat(kinds(why(ORDERS_0))).doesNotContain(Kind.TRUNCATION);
+    }
+
+    @Test
+    void retentionOnAFollowerIsNotTheReasonWhyRecordsAreDeletedLater() {
+        for (int node : ALL) {
+            deletesOldSegment(node);
+            emit(new Event.LogStartMoved(node, now, "orders", 0, 10));
+        }
+        assertThat(why(ORDERS_0).links().getFirst().setting()).isEqualTo("retention.ms = 5000");
+
+        // An administrator deletes records, and no segment goes yet.
+        emit(new Event.LogStartMoved(1, now, "orders", 0, 15));
+
+        assertThat(why(ORDERS_0).links().getFirst().setting()).isEmpty();
+    }
+
+    @Test
+    void reasonOfADeletedSegmentEndsWithItsOwnTopicOnly() {
+        deletesOldSegment(1);
+        emit(new Event.TopicDeleted(2, now, "clicks", "id-1"));
+        emit(new Event.LogStartMoved(1, now, "orders", 0, 10));
+        assertThat(why(ORDERS_0).links().getFirst().setting()).isEqualTo("retention.ms = 5000");
+
+        emit(new Event.SegmentDeleted(1, now, "orders", 0, 10, 19, 100, new Reason.LogTooLarge(1)));
+        emit(new Event.TopicDeleted(2, now, "orders", "id"));
+        emit(new Event.LogStartMoved(2, now, "orders", 0, 5));
+        assertThat(why(ORDERS_0).links().getFirst().setting()).isEmpty();
+    }
+
+    @Test
+    void segmentWithOneRecordAtTheStartGivesItsReason() {
+        emit(new Event.LogStartMoved(1, now, "orders", 0, 9));
+        deletesOldSegment(1);
+        emit(new Event.LogStartMoved(1, now, "orders", 0, 10));
+
+        assertThat(why(ORDERS_0).links().getFirst().setting()).isEqualTo("retention.ms = 5000");
+    }
+
+    private void deletesOldSegment(int node) {
+        emit(
+                new Event.SegmentDeleted(
+                        node, now, "orders", 0, 0, 9, 100, new Reason.RecordsTooOld(5_000)));
     }
 
     private void role(int node, int term, Event.QuorumRole role, int leader, Reason why) {
