@@ -1,8 +1,10 @@
 package dev.vitrine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.env.Clock;
+import dev.vitrine.env.Invariant;
 import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
@@ -14,6 +16,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Random;
 
 /// Where a log starts: raised by request or by retention, and found again.
 final class RetentionTest {
@@ -265,5 +268,54 @@ final class RetentionTest {
         log.truncateTo(1);
         assertThat(log.logStartOffset()).isEqualTo(1);
         assertThat(log.logEndOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aRaisedStartIsInTheEpochCheckpointAndTheRecordsAfterItAreDurable()
+            throws InvalidRecordsException {
+        open(Configs.kept());
+        append(1, 2, 3, 4);
+
+        log.raiseStartTo(3);
+
+        assertThat(new LeaderEpochs(storage, DIRECTORY).read())
+                .contains(List.of(new EpochStart(1, 3)));
+        assertThat(log.flushedOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void aLogCannotStartAfterItsEnd() {
+        open(Configs.kept());
+
+        assertThatThrownBy(() -> log.raiseStartTo(1)).isInstanceOf(Invariant.Violation.class);
+    }
+
+    @Test
+    void aLogWithoutRecordsKeepsItsEndThroughALossOfPower() throws InvalidRecordsException {
+        open(Configs.kept().retention(DAY, -1));
+        append(1, 2, 3);
+        retain(3, 2 * DAY);
+
+        for (int seed = 0; seed < 20; seed++) {
+            MemoryStorage left = storage.afterPowerLoss(new Random(seed));
+            assertThat(Logs.open(left, DIRECTORY, log.config(), clock).logEndOffset())
+                    .as("seed %d", seed)
+                    .isEqualTo(3);
+        }
+    }
+
+    @Test
+    void theSnapshotOfTheProducersGoesWithItsSegment() throws InvalidRecordsException {
+        open(Configs.kept());
+        for (int sequence = 0; sequence < 6; sequence++) {
+            log.appendAsLeader(Batches.idempotent(7, 0, sequence, "a"), 1);
+        }
+        log.raiseStartTo(4);
+
+        retain(6, 0);
+
+        assertThat(storage.list(DIRECTORY))
+                .filteredOn(name -> name.endsWith(ProducerSnapshots.ENDING))
+                .containsExactly("00000000000000000004.snapshot");
     }
 }

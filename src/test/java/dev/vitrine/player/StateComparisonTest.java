@@ -140,4 +140,14 @@ final class StateComparisonTest extends EventsByHand {
                         "checkout is an outside client and was not started again.");
         assertThat(condition(false)).doesNotContain(">=");
     }
+
+    @Test
+    void partitionsOfInternalTopicsAreNotCompared() {
+        emit(new Event.TopicCreated(1, now, "__consumer_offsets", "id-0", Map.of()));
+        partition("__consumer_offsets", 0, ALL, 1, 0, Reason.NONE);
+
+        assertThat(StateComparison.partitions(projector.snapshot()))
+                .map(each -> each.id().toString())
+                .containsExactly("orders-0");
+    }
 }

@@ -9,6 +9,7 @@ import dev.vitrine.workload.ConsumerPlan.Output;
 
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.config.ConfigException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -208,6 +209,32 @@ final class ClientPlansTest {
             skips.handle(bad);
             assertThatThrownBy(() -> stops.handle(bad)).hasMessage("orders-0 at offset 7");
         }
+    }
+
+    @Test
+    void aDeadLetterTopicNeedsRecordsThatFail() {
+        assertRejected(() -> new Failures("", false, "dead"), "say which with failsOn");
+        assertThat(new Failures("", false, "")).isEqualTo(Failures.NONE);
+    }
+
+    @Test
+    void aClientMayNameOnlyABrokerOfItsClusterToStartFrom() {
+        assertThat(producer.with("bootstrap.servers", "broker 2").settings())
+                .containsValue("broker 2");
+        assertRejected(
+                () -> producer.with("bootstrap.servers", "somewhere"),
+                "must be a broker of this cluster");
+    }
+
+    @Test
+    void aClientThatCannotStartSaysWhatIsWrongWithItsSettings() {
+        ConfigException wrong = new ConfigException("no such serializer");
+        wrong.initCause(new ClassNotFoundException("Serializer"));
+
+        assertThat(
+                        ClientSettings.rejected(
+                                "producer", "shop", new IllegalStateException("failed", wrong)))
+                .hasMessage("cannot start producer shop: no such serializer");
     }
 
     private FailedRecords failures(Failures plan) {

@@ -50,4 +50,21 @@ class ConsumerHistoryTest {
         assertThat(history.newest("kitchen", received, 1_000)).hasSize(ConsumerHistory.RECORDS_MAX);
         assertThat(history.newest("lobby", 10, 10)).isEmpty();
     }
+
+    @Test
+    void aValueMayBeginWithTheSeparatorOrBeOnlyDots() {
+        receive(null, ": soup", false);
+        byte[] dots = "...".getBytes(StandardCharsets.UTF_8);
+        history.add(
+                "kitchen",
+                new ConsumerRecord<>("orders", 0, 1, null, dots),
+                null,
+                new Ledger.Consumed(2, 0, 1, 0, 0, 0),
+                false);
+
+        assertThat(history.newest("kitchen", 2, 10))
+                .containsExactly(
+                        new ReceivedRecord(1, 0, "", ": soup", false),
+                        new ReceivedRecord(2, 1, "", "", false));
+    }
 }

@@ -583,6 +583,49 @@ final class LedgerTest {
                 .containsExactly(RecordStatus.TRUNCATED, RecordStatus.IN_LOG);
     }
 
+    @Test
+    void auditOfOnePartitionDoesNotMissARecordThatAnotherHasAcknowledgedSince() {
+        RecordId id = send("app", 1).getFirst();
+        audit(copiesOf(1, 1), 1, 1);
+        ledger.acknowledged(id, 1, 0);
+        RecordFate before = ledger.fate(id);
+
+        audit(Map.of(), 0, 0);
+
+        assertThat(ledger.fate(id)).isEqualTo(before);
+    }
+
+    @Test
+    void copiesInAnotherPartitionThanTheAcknowledgedOneAreCounted() {
+        RecordId id = send("app", 1).getFirst();
+        ledger.acknowledged(id, 1, 0);
+
+        audit(Map.of(id, 2), 2, 2);
+
+        assertThat(ledger.produced("app").duplicates()).isEqualTo(1);
+    }
+
+    @Test
+    void reportListsTheNewestRecordsUpToItsLimit() {
+        List<RecordId> sent = send("app", ProducerTotals.NEWEST_MAX + 1);
+
+        assertThat(report().newest())
+                .extracting(RecordFate::id)
+                .isEqualTo(sent.subList(1, sent.size()));
+    }
+
+    @Test
+    void recordsThatWereCutMakeRoomForOthersToBeSeen() {
+        UnconfirmedRecords records = new UnconfirmedRecords();
+        RecordId id = new RecordId("app", 1);
+        for (int i = 0; i < Ledger.SIGHTINGS_MAX; i++) {
+            records.seen("orders", 0, 1, 5, id);
+            records.cut("orders", 0, 1, 5);
+        }
+
+        assertThat(records.seen("orders", 0, 1, 5, id)).isTrue();
+    }
+
     private LedgerPage page() {
         LedgerState state = new LedgerState();
         entries.forEach(state::apply);

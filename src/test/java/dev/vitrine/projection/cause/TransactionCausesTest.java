@@ -126,4 +126,15 @@ final class TransactionCausesTest extends EventsByHand {
 
         assertThat(explained()).singleElement().asString().contains("at offset 0");
     }
+
+    @Test
+    void aGroupAtTheEndOfALogThatNoTransactionHoldsBackDoesNotWait() {
+        LogTransaction ended = new LogTransaction(PRODUCER, 5, 14, true);
+        emit(new Event.LogTransactionChanged(1, now, "orders", 0, ended));
+        now += TransactionCauses.OPEN_MS;
+
+        commits(15);
+
+        assertThat(explained()).isEmpty();
+    }
 }

@@ -389,4 +389,82 @@ final class IncidentsTest extends EventsByHand {
 
         assertThat(fresh.snapshot().diagnostics().incidents()).isEmpty();
     }
+
+    @Test
+    void returnThatOnlyTheGroupsStateShowsCountsAndALoopBeginsWithItsFirstRebalance() {
+        settledGroup();
+        for (long ms = 200_000; ms < 204_000; ms += 2_000) {
+            dropsOut(ms);
+            at(ms + 1_000);
+            group("PreparingRebalance", generation, "billing-1", "billing-2");
+            group("Stable", ++generation, "billing-1", "billing-2");
+        }
+        dropsOut(204_000);
+        at(206_000);
+
+        assertThat(incidents(Kind.REBALANCE_LOOP))
+                .extracting(Incident::fromMs, Incident::withinMs)
+                .containsExactly(tuple(200_010L, 4_000L));
+    }
+
+    @Test
+    void memberThatDropsOutBeforeTheGroupListsItCounts() {
+        settledGroup();
+        for (int i = 0; i < RebalanceLoops.REBALANCES; i++) {
+            emit(new Event.GroupMemberJoined(1, now, "billing", "billing-1", "billing-1", ""));
+            dropsOut(now + 1_000);
+        }
+        at(now + 2_000);
+
+        assertThat(incidents(Kind.REBALANCE_LOOP)).hasSize(1);
+    }
+
+    @Test
+    void loopEndsInTheMillisecondInWhichItsCalmIsComplete() {
+        fiveRebalances(4_000);
+        at(206_000);
+
+        at(204_010 + RebalanceLoops.CALM_MS);
+
+        assertThat(incidents(Kind.REBALANCE_LOOP)).noneMatch(Incident::lasts).hasSize(1);
+    }
+
+    /// The third span begins after 20 seconds of writing.
+    @Test
+    void smallestLagThatCountsIsReportedWhenTheThirdSpanEnds() {
+        run(31, LagTrends.RECORDS_MIN / 20, 0);
+
+        assertThat(incidents(Kind.GROWING_LAG)).hasSize(1);
+    }
+
+    @Test
+    void groupThatIsExactlyASpanLateIsNotBehind() {
+        run(31, 200, 100);
+
+        assertThat(incidents(Kind.GROWING_LAG)).isEmpty();
+    }
+
+    @Test
+    void troubleOfADeletedTopicEndsWhenItsRecordIsApplied() {
+        partition(List.of(1), 1, 0, Reason.NONE);
+        emit(new Event.TopicDeleted(1, now, "orders", "id"));
+        long appliedMs = now;
+        applied(Reason.NONE);
+
+        assertThat(incidents(Kind.UNDER_REPLICATED))
+                .extracting(Incident::toMs)
+                .containsExactly(appliedMs);
+    }
+
+    @Test
+    void partitionThatNeverHadALeaderIsNoIncidentWhileTheClusterStarts() {
+        Projector fresh = new Projector();
+        fresh.apply(new Event.NodeStarted(1, 1_000, true, true, 9_091, 0, ""));
+        fresh.apply(new Event.TopicCreated(1, 1_001, "orders", "id", Map.of()));
+        fresh.apply(new Event.PartitionChanged(1, 1_001, "orders", 0, ALL, List.of(2), -1, 0, 1));
+        fresh.apply(new Event.BrokerFencingChanged(1, 1_002, 1, 1, false, false));
+        fresh.apply(new Event.MetadataApplied(1, 1_002, 1, 1, "Some", "words", Reason.NONE));
+
+        assertThat(fresh.snapshot().diagnostics().incidents()).isEmpty();
+    }
 }

@@ -11,6 +11,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.event.TransactionState;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.InvariantResult;
+import dev.vitrine.projection.snapshot.OffsetsTopic;
 import dev.vitrine.projection.snapshot.Subject;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -835,5 +836,115 @@ final class InvariantsTest {
         emit(new Event.ProducerProgressed(Event.OUTSIDE, now, "checkout", 10, 7, 2, 1));
 
         assertThat(violated()).isEmpty();
+    }
+
+    @Test
+    void theOldestOfEightCommitsIsStillKnown() {
+        for (int offset = 1; offset <= 8; offset++) {
+            commit(1, offset, 900 + offset, false);
+        }
+        commit(2, 1, 901, true);
+
+        assertOnlyViolated("commits-stay", "finds the older offset 1");
+        assertThat(projector.snapshot().diagnostics().violated()).isEqualTo(1);
+    }
+
+    @Test
+    void aGroupIsExcusedByThePartitionThatStoresItsOffsets() {
+        int own = OffsetsTopic.partitionOf("billing", 50);
+        for (int i = 0; i < 50; i++) {
+            emit(
+                    new Event.PartitionChanged(
+                            1, now, OffsetsTopic.NAME, i, List.of(1), List.of(1), 1, 0, 0));
+        }
+        emit(damaged(1, OffsetsTopic.NAME, own));
+        commit(1, 5, 850, false);
+        commit(1, 8, 900, false);
+        commit(2, 5, 850, true);
+
+        assertThat(own).isPositive();
+        assertThat(violated()).isEmpty();
+        assertThat(check("commits-stay").exempt())
+                .extracting(InvariantResult.Exempt::about)
+                .containsExactly(new Subject.OfPartition(OffsetsTopic.NAME, own));
+    }
+
+    @Test
+    void aGuaranteeReturnsWithANewTopicOfThatNameAndNotBefore() {
+        producer("all");
+        losePower(1, 2, 3);
+        emit(new Event.TopicDeleted(1, now, "clicks", "id-9"));
+        lose();
+        assertThat(violated()).isEmpty();
+
+        emit(new Event.TopicDeleted(1, now, "orders", "id-1"));
+        emit(new Event.TopicCreated(1, now, "orders", "id-2", Map.of()));
+        emit(changed(1, List.of(1), 1, 0, 0));
+        lose();
+        assertOnlyViolated("nothing-lost", "offsets 8 to 9");
+    }
+
+    @Test
+    void afterAChangeThatWasNotReportedOnlyTheSettingMakesAnElectionUnclean() {
+        emit(changed(1, List.of(1), 1, 4, 8));
+        emit(changed(1, List.of(2), 2, 5, 10));
+        assertThat(check("nothing-lost").exempt()).isEmpty();
+
+        emit(
+                new Event.ConfigChanged(
+                        1, now, "topic orders", "unclean.leader.election.enable", "true"));
+        applied(1, 20, 1, "");
+        emit(changed(1, List.of(3), 3, 6, 12));
+        assertNotChecked("broker 3 became its leader in epoch 6");
+    }
+
+    @Test
+    void aTopicIsStillCheckedWhenAnotherIsDeleted() {
+        emit(new Event.TopicDeleted(1, now, "clicks", "id-9"));
+
+        emit(high(1, 9));
+        emit(role(2, ReplicaRole.LEADER, 4));
+
+        assertThat(violated())
+                .extracting(InvariantResult::id)
+                .containsExactlyInAnyOrder("high-watermark", "one-leader");
+    }
+
+    @Test
+    void logsAreComparedOnceFromTheirFirstRecordToTheLeadersLast() {
+        emit(new Event.LogStartMoved(1, now, "orders", 0, 9));
+        emit(new Event.ReplicaOpened(2, now, "orders", 0, 9, 9, 11, List.of(new EpochStart(3, 9))));
+        emit(role(2, ReplicaRole.FOLLOWER, 4));
+
+        emit(high(2, 10));
+        emit(high(2, 10));
+        emit(high(2, 11));
+
+        assertOnlyViolated("same-log", "offset 9: epoch 3 at broker 2");
+    }
+
+    @Test
+    void epochsOfBrokersAndOfTheQuorumMayGoBackWhileAVoterIsWiped() {
+        emit(new Event.FaultInjected(Event.OUTSIDE, now, "wipe 3"));
+        for (int epoch : new int[] {5, 4}) {
+            emit(new Event.BrokerRegistered(1, now, 2, epoch, "localhost", 9_092, ""));
+            emit(
+                    new Event.QuorumRoleTaken(
+                            2, now, epoch, Event.QuorumRole.FOLLOWER, 1, Reason.NONE));
+        }
+
+        assertThat(violated()).isEmpty();
+    }
+
+    @Test
+    void aWipedVoterHasCaughtUpWithTheLastRecordThatWasApplied() {
+        applied(1, 40, 5, "topic a is created");
+        emit(new Event.FaultInjected(Event.OUTSIDE, now, "wipe 3"));
+        applied(3, 40, 5, "topic a is created");
+
+        emit(new Event.ControllerActivated(1, now, 5));
+        emit(new Event.ControllerActivated(3, now, 5));
+
+        assertOnlyViolated("one-controller", "epoch 5 has two");
     }
 }

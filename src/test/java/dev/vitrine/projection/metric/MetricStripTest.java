@@ -190,6 +190,66 @@ final class MetricStripTest extends EventsByHand {
         assertThat(changeOf("UncleanLeaderElectionsPerSec")).contains("broker 3 leads it");
     }
 
+    @Test
+    void theLagOfAGroupIsPinnedToItsLastChange() {
+        group("Stable", 1, "ann");
+        emit(new Event.OffsetCommitted(1, now, "billing", "orders", 0, 0, now, false));
+        nextSecond();
+        emit(new Event.HighWatermarkMoved(1, now, "orders", 0, 20));
+        nextSecond();
+
+        assertThat(changeOf("records-lag-max billing"))
+                .isEqualTo("group billing: Stable, generation 1");
+    }
+
+    @Test
+    void eachTopicCountsItsOwnChangesAlsoWhenAnotherIsDeleted() {
+        emit(new Event.TopicCreated(1, now, "clicks", "id-1", Map.of()));
+        partition("clicks", 0, List.of(1), 1, 0, Reason.NONE);
+        emit(new Event.TopicDeleted(1, now, "clicks", "id-1"));
+        assertThat(metric("IsrShrinksPerSec").value()).isZero();
+
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+
+        assertThat(metric("IsrShrinksPerSec").value()).isEqualTo(1 / 60.0);
+    }
+
+    @Test
+    void aChangeLeavesItsRateAfterExactlyAMinute() {
+        long changedMs = now;
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+
+        emit(new Event.MetadataLogMoved(1, changedMs + 59_999, 1, 1));
+        assertThat(metric("IsrShrinksPerSec").value()).isPositive();
+        emit(new Event.MetadataLogMoved(1, changedMs + 60_000, 1, 1));
+        assertThat(metric("IsrShrinksPerSec").value()).isZero();
+    }
+
+    @Test
+    void partitionsOfADeletedTopicLeaveTheStripAtOnce() {
+        partition(List.of(1), 1, 0, Reason.NONE);
+
+        emit(new Event.TopicDeleted(1, now, "orders", "id"));
+
+        assertThat(metric("UnderReplicatedPartitions").value()).isZero();
+    }
+
+    @Test
+    void partitionsOfADeletedTopicLeaveTheChartsInThatSecond() {
+        emit(new Event.TopicDeleted(1, now, "orders", "id"));
+        nextSecond();
+
+        assertThat(metrics().seconds().getLast().replicas()).isZero();
+    }
+
+    @Test
+    void aSpanGivesItsSumsPerSecond() {
+        now += 1_000L * SnapshotLimits.SPAN_SECONDS;
+        nextSecond();
+
+        assertThat(metrics().spans().getFirst().perSecond(25)).isEqualTo(2.5);
+    }
+
     private String changeOf(String name) {
         List<ClusterChange> changes = projector.snapshot().diagnostics().changes();
         return Objects.requireNonNull(CauseChain.find(changes, metric(name).change())).text();

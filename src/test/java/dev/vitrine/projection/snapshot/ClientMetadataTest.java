@@ -168,6 +168,32 @@ class ClientMetadataTest {
         assertThat(projector.snapshot().clientMetadata()).isEmpty();
     }
 
+    @Test
+    void aWrongLeaderStaysWrongSinceTheSameMomentUntilTheClientForgetsIt() {
+        start(Event.ClientKind.PRODUCER, "");
+        believes(2, Map.of(), "");
+        now = 2_000;
+        believes(2, Map.of(), "");
+        assertThat(metadataOf().stale()).extracting(Stale::sinceMs).containsExactly(1_000L);
+
+        believes(Map.of());
+
+        assertThat(metadataOf().isStale()).isFalse();
+    }
+
+    @Test
+    void wrongLeadersComeBeforeAWrongAssignmentWhosePartitionsAreInOrder() {
+        start(Event.ClientKind.CONSUMER, "billing");
+        group(List.of());
+        believes(1, Map.of("orders", List.of(1, 0)), "c-1");
+
+        led(2);
+
+        assertThat(metadataOf().stale())
+                .map(stale -> stale.what() + ": " + stale.believed())
+                .containsExactly("leader of orders-0: 1", "its partitions: orders-0 orders-1");
+    }
+
     private void believes(Map<String, List<Integer>> leaders) {
         emit(new Event.ClientBelieved(Event.OUTSIDE, now, "c", leaders, Map.of(), "", -1));
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /// What the picture shows of the clients, those of the lesson and those from outside.
 final class ClientsTest extends EventsByHand {
@@ -266,6 +267,158 @@ final class ClientsTest extends EventsByHand {
         now += SnapshotLimits.LINK_FRESH_MS;
         answer("Metadata", "NONE", "orders", Map.of());
         assertThat(client("checkout").links().getFirst().produced()).isEmpty();
+    }
+
+    @Test
+    void aClientThatHangsUpIsGoneAtOnceOnlyWhileTimeIsPaused() {
+        connect("kcat", 1, 7);
+        emit(new Event.ClientHungUp(1, now, 7, "kcat", false));
+        assertThat(client("kcat").isHere()).isTrue();
+
+        emit(new Event.TimeChanged(Event.OUTSIDE, now, true, 1));
+        emit(new Event.ClientHungUp(1, now, 8, "unseen", true));
+
+        assertThat(client("unseen").gone()).hasToString("gave up in the pause");
+    }
+
+    @Test
+    void onlyANodeThatRestartedUsesTheNumberOfAClosedConnectionAgain() {
+        emit(new Event.TimeChanged(Event.OUTSIDE, now, true, 1));
+        emit(new Event.ClientHungUp(1, now, 7, "kcat", false));
+        emit(new Event.ClientHungUp(2, now, 7, "kcat", false));
+        kill(1);
+
+        connect("next", 1, 7);
+        connect("kcat", 2, 7);
+
+        assertThat(client("next").isHere()).isTrue();
+        assertThat(client("kcat").isHere()).isFalse();
+    }
+
+    @Test
+    void aClientThatLeftIsShownForExactlyItsTime() {
+        connect("kcat", 1, 7);
+        long leftMs = now;
+        emit(new Event.ClientDisconnected(1, leftMs, 7));
+
+        now = leftMs + SnapshotLimits.GONE_CLIENT_KEPT_MS;
+        applied(Reason.NONE);
+        assertThat(projector.snapshot().clients()).hasSize(1);
+
+        now += 1_000;
+        applied(Reason.NONE);
+        assertThat(projector.snapshot().clients()).isEmpty();
+    }
+
+    @Test
+    void aFullLinkTakesAnotherPartitionOnlyInPlaceOfOnesThatAreNoLongerUsed() {
+        int most = SnapshotLimits.LINK_PARTITIONS_MAX;
+        for (int number = 1; number <= most; number++) {
+            partition("orders", number, ALL, 1, 0, Reason.NONE);
+        }
+        long startMs = now;
+        produceAt(startMs, IntStream.range(0, most).boxed().toList());
+
+        assertThat(produceAt(startMs + SnapshotLimits.LINK_FRESH_MS, List.of(0, most)))
+                .hasSize(most)
+                .doesNotContain(most);
+        assertThat(produceAt(startMs + SnapshotLimits.LINK_FRESH_MS + 1, List.of(most)))
+                .containsExactly(0, most);
+    }
+
+    /// @return the partitions that the link shows then
+    private List<Integer> produceAt(long atMs, List<Integer> numbers) {
+        emit(
+                new Event.RequestReceived(
+                        1,
+                        atMs,
+                        7,
+                        Event.OUTSIDE,
+                        "kcat",
+                        "Produce",
+                        13,
+                        1,
+                        100,
+                        "",
+                        Map.of("orders", numbers)));
+        return client("kcat").links().getFirst().produced().stream()
+                .map(TopicPartition::partition)
+                .toList();
+    }
+
+    @Test
+    void onlyTheFirstReplicasThatAConsumerIsSentToAreShown() {
+        start("kitchen", ClientKind.CONSUMER, "cooks");
+        for (int number = 0; number <= SnapshotLimits.LINK_PARTITIONS_MAX; number++) {
+            emit(new Event.ReadReplicaNamed(1, now, "kitchen", "orders", number, 3));
+        }
+
+        assertThat(client("kitchen").readReplicas()).hasSize(SnapshotLimits.LINK_PARTITIONS_MAX);
+    }
+
+    @Test
+    void aClientNamesItsTopicsAndWhetherItWantsAnAnswer() {
+        for (String acks : List.of("0", "1")) {
+            emit(
+                    new Event.ClientStarted(
+                            Event.OUTSIDE,
+                            now,
+                            "acks-" + acks,
+                            ClientKind.PRODUCER,
+                            List.of("orders", "clicks"),
+                            "",
+                            Map.of("acks", acks)));
+        }
+
+        assertThat(client("acks-0").topic()).isEqualTo("orders, clicks");
+        assertThat(client("acks-0").asksForNoAnswer()).isTrue();
+        assertThat(client("acks-1").asksForNoAnswer()).isFalse();
+    }
+
+    @Test
+    void aSliceOfTheTimelineCountsRequestsOfClientsAndOfNodes() {
+        assertThat(new Timeline.Flow(0, 1, 5, 2, 1).requests()).isEqualTo(7);
+    }
+
+    @Test
+    void heartbeatsAreOneRunUntilItIsTooLong() {
+        long startMs = now;
+        for (long ms : new long[] {0, SnapshotLimits.BEAT_RUN_MS, SnapshotLimits.BEAT_RUN_MS + 1}) {
+            beatAt(startMs + ms);
+        }
+        now = startMs + 2 * SnapshotLimits.BEAT_RUN_MS;
+        applied(Reason.NONE);
+
+        assertThat(projector.snapshot().timeline().beats())
+                .extracting(Timeline.Beats::count)
+                .containsExactly(2, 1);
+    }
+
+    @Test
+    void requestsAreMarkedAsSampledForASecondAfterAFreshOneWasDropped() {
+        long startMs = now;
+        beatAt(startMs);
+        for (int i = 0; i < SnapshotLimits.MESSAGES_MAX; i++) {
+            now = startMs;
+            ask(1, 7, "Produce");
+        }
+
+        now = startMs + 1_000;
+        ask(1, 7, "Produce");
+        assertThat(projector.snapshot().sampled()).isTrue();
+        assertThat(projector.snapshot().timeline().beats()).as("it was dropped").isEmpty();
+
+        now = startMs + 1_001;
+        ask(1, 7, "Produce");
+        assertThat(projector.snapshot().sampled()).isFalse();
+    }
+
+    private void beatAt(long atMs) {
+        now = atMs;
+        ask(1, 7, "Heartbeat");
+        emit(
+                new Event.ResponseSent(
+                        1, atMs, 7, Event.OUTSIDE, "kcat", "Heartbeat", 1, 50, 0, "NONE"));
     }
 
     private void ask(int node, long connection, String api) {

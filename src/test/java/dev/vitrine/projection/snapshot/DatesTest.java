@@ -48,4 +48,11 @@ final class DatesTest {
         projector.apply(new Event.DateChanged(Event.OUTSIDE, 20_000, 60_000));
         assertThat(at(9_000)).isEqualTo(Dates.UNKNOWN);
     }
+
+    @Test
+    void aDateCountsFromItsOwnMillisecondOn() {
+        projector.apply(new Event.DateChanged(Event.OUTSIDE, 10_000, 4_000));
+
+        assertThat(at(10_000)).isEqualTo(4_000);
+    }
 }

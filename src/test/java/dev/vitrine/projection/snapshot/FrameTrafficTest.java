@@ -63,4 +63,18 @@ final class FrameTrafficTest extends EventsByHand {
         assertThat(traffic().waiting()).hasSize(SnapshotLimits.PARKED_MAX);
         assertThat(traffic().more()).isEqualTo(2);
     }
+
+    @Test
+    void aDroppedFrameThatNeverWaitedIsNamedByItsNumber() {
+        emit(new Event.FrameMovedOn(1, now, 17, Event.Way.SWALLOWED, ""));
+
+        assertThat(projector.snapshot().activity().getLast().text()).contains("dropped frame #17,");
+    }
+
+    @Test
+    void theApiOfAFrameIsKnownByItsKey() {
+        parks(1, 7, false, HELD);
+
+        assertThat(RequestApi.of(frame(1).apiKey())).isEqualTo(RequestApi.PRODUCE);
+    }
 }

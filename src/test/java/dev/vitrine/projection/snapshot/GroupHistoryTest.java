@@ -643,4 +643,143 @@ class GroupHistoryTest {
         assertThat(past().unownedMs(now) - before).as("three partitions").isEqualTo(3 * 200);
         assertThat(past().unownedMs(past().rebalances().getLast(), now)).isEqualTo(3 * 200);
     }
+
+    @Test
+    void onlyMembersThatLeftMakeRoomForNewOnes() {
+        classic("Stable", 1, member("a", 0));
+        for (int i = 0; i < GroupHistory.MEMBERS_MAX; i++) {
+            joins("m" + i);
+            leaves("m" + i, "closed");
+        }
+
+        assertThat(past().members())
+                .extracting(MemberPast::memberId)
+                .hasSize(GroupHistory.MEMBERS_MAX)
+                .startsWith("a", "m1");
+        assertThat(past().isTruncated()).as("no hold was dropped").isFalse();
+    }
+
+    @Test
+    void outsideMembersOwnNothingWhenAllHaveJoinedAgainHoweverShortThatIs() {
+        twoMembersOfSixPartitions();
+        classic("PreparingRebalance", 1, member("a"), member("b", 3, 4, 5));
+        classic("CompletingRebalance", 2, member("a"), member("b"));
+        classic("Stable", 2, member("a", 0, 1, 2), member("b", 3, 4, 5));
+
+        assertThat(past().rebalances().getLast().unownedMost()).isEqualTo(6);
+    }
+
+    @Test
+    void aTargetAssignmentAloneSaysWhichPartitionsWaitForAnOwner() {
+        emit(changed("consumer", "Assigning", 1, member("a")));
+
+        computesTarget(orders(2, 0, 1));
+        assertThat(past().open()).extracting(Hold::id).containsExactly(id(0), id(1), id(2));
+        assertThat(past().members().getFirst().target()).containsExactly(id(0), id(1), id(2));
+
+        computesTarget(orders(1));
+        assertThat(past().open()).extracting(Hold::id).containsExactly(id(1));
+    }
+
+    private void computesTarget(Map<String, List<Integer>> ofA) {
+        emit(new Event.TargetAssignmentComputed(1, now, GROUP, 2, "uniform", Map.of("a", ofA)));
+    }
+
+    @Test
+    void onlyTheDeletedTopicLeavesTheTargetAssignment() {
+        emit(changed("consumer", "Assigning", 1, member("a")));
+        computesTarget(orders(0, 1));
+
+        emit(new Event.TopicDeleted(1, now, "payments", "id-2"));
+        reconciled("a", 2, orders(0), orders());
+        assertThat(past().open()).extracting(Hold::id).containsExactly(id(0), id(1));
+
+        emit(new Event.TopicDeleted(1, now, "orders", "id-1"));
+        reconciled("a", 2, orders(), orders(0));
+        reconciled("a", 3, orders(), orders());
+        assertThat(past().open()).isEmpty();
+    }
+
+    @Test
+    void partitionsOfADeletedTopicDoNotCountAsUnowned() {
+        twoMembersOfSixPartitions();
+        classic("PreparingRebalance", 1, member("a"), member("b"));
+        emit(new Event.TopicDeleted(1, now, "orders", "id-1"));
+        pass(100);
+        classic("Stable", 2, member("a"), member("b"));
+
+        assertThat(past().rebalances().getLast().unownedMost()).isZero();
+    }
+
+    @Test
+    void timeWithoutAnOwnerThatEndsAsARebalanceBeginsCountsForIt() {
+        emit(changed("consumer", "Stable", 1, member("a", 0), member("b", 1)));
+        leaves("b", "closed");
+        pass(70);
+        emit(changed("consumer", "Reconciling", 2, member("a", 0, 1)));
+
+        assertThat(past().rebalances()).extracting(Rebalance::unownedMs).containsExactly(70L);
+    }
+
+    @Test
+    void aRequestBeforeTheFirstKnownRebalanceCountsForIt() {
+        classic("Stable", 1, member("a", 0));
+        requests("SyncGroup", "a");
+        classic("PreparingRebalance", 1, member("a"));
+
+        assertThat(past().rebalances()).extracting(Rebalance::syncGroups).containsExactly(1);
+    }
+
+    @Test
+    void aPartitionIsRevokedAsSoonAsItsOwnerAsksToJoinAgain() {
+        twoMembersOfSixPartitions();
+        classic("CompletingRebalance", 2, member("a", 0, 1, 2), member("b", 3, 4, 5));
+        classic("Stable", 2, member("a", 0, 1), member("b", 3, 4, 5));
+        pass(30);
+
+        requests("JoinGroup", "a");
+
+        assertThat(told(2)).isEqualTo("a OWNED 1000+1000, a REVOKING 2000+30, UNOWNED 2030");
+    }
+
+    @Test
+    void afterAGapEachSeriesOfLagHasTheSamplesThatWereDue() {
+        readsPartitions(1);
+
+        assertThat(samplesAfter(3_000)).containsExactly(6, 3);
+        assertThat(samplesAfter(499)).containsExactly(6, 3);
+        assertThat(samplesAfter(1)).containsExactly(7, 3);
+        assertThat(samplesAfter(500)).containsExactly(8, 4);
+        assertThat(samplesAfter(100_000))
+                .containsExactly(SnapshotLimits.LAG_SAMPLES_MAX, GroupHistory.LAG_SAMPLES_MAX);
+    }
+
+    @Test
+    void onlyTheFirstPartitionsHaveASeriesOfLag() {
+        readsPartitions(GroupHistory.LAG_PARTITIONS_MAX + 1);
+
+        samplesAfter(1_000);
+
+        assertThat(past().lags()).hasSize(GroupHistory.LAG_PARTITIONS_MAX);
+    }
+
+    private void readsPartitions(int count) {
+        emit(new Event.TopicCreated(1, now, "orders", "id", Map.of()));
+        for (int i = 0; i < count; i++) {
+            emit(new Event.PartitionChanged(1, now, "orders", i, List.of(1), List.of(1), 1, 0, 0));
+        }
+        classic(
+                "Stable",
+                1,
+                member("a", IntStream.range(0, count).boxed().toArray(Integer[]::new)));
+    }
+
+    /// How many samples the group has, and how many its first partition has.
+    private List<Integer> samplesAfter(long ms) {
+        pass(ms);
+        emit(new Event.HighWatermarkMoved(1, now, "orders", 0, 0));
+        return List.of(
+                projector.snapshot().groups().getFirst().lagHistory().size(),
+                past().lags().getFirst().samples().size());
+    }
 }

@@ -270,6 +270,93 @@ final class NodesTest extends EventsByHand {
         assertThat(orders().highWatermark()).isEqualTo(9);
     }
 
+    @Test
+    void aRegistrationThatAnotherNodeRepeatsDoesNotFenceTheBrokerAgain() {
+        emit(new Event.BrokerRegistered(3, now, 2, 2, "localhost", 9_092, ""));
+
+        assertThat(node(2).fenced()).isFalse();
+    }
+
+    @Test
+    void aNodeThatIsOneRecordBehindStillCountsAndOneFurtherBehindDoesNot() {
+        for (int behind = 2; behind >= 1; behind--) {
+            emit(
+                    new Event.MetadataApplied(
+                            3, now, offset - 1 - behind, 1, "Some", "words", Reason.NONE));
+            emit(new Event.BrokerFencingChanged(3, now, 2, 2, true, false));
+
+            assertThat(node(2).fenced()).as("%d behind", behind).isEqualTo(behind == 1);
+        }
+    }
+
+    @Test
+    void aBrokerMayAdvertiseAnotherPortThanItsOwn() {
+        emit(new Event.BrokerRegistered(1, now, 2, 9, "localhost", 19_092, ""));
+
+        assertThat(node(1).isAdvertised()).isTrue();
+        assertThat(node(2).isAdvertised()).isFalse();
+    }
+
+    @Test
+    void aProposalStaysWhenAnotherNodeRepeatsTheLastChange() {
+        emit(new Event.IsrProposed(1, now, "orders", 0, List.of(1, 2), Reason.NONE));
+
+        emit(new Event.PartitionChanged(2, now, "orders", 0, ALL, ALL, 1, 0, (int) offset - 1));
+
+        assertThat(orders().proposedIsr()).containsExactly(1, 2);
+    }
+
+    @Test
+    void anInSyncSetThatKeepsItsSizeIsNoWarning() {
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+        partition(List.of(1, 3), 1, 0, Reason.NONE);
+
+        assertThat(severity(ORDERS_0)).isEqualTo(Severity.GOOD);
+    }
+
+    @Test
+    void lostRecordsOfTwoEpochsAreAllMarked() {
+        emit(new Event.RecordsAppended(1, now, "orders", 0, 0, 9, 0, 1, 100));
+        emit(new Event.RecordsAppended(1, now, "orders", 0, 10, 14, 1, 1, 100));
+        emit(new Event.RecordsAppended(2, now, "orders", 0, 0, 4, 0, 1, 100));
+        partition(List.of(2), 2, 2, Reason.NONE);
+
+        emit(new Event.RecordsLost(Event.OUTSIDE, now, "checkout", "orders", 0, 5, 14));
+
+        assertThat(log(1).lost()).containsExactly(new Range(5, 10), new Range(10, 15));
+    }
+
+    @Test
+    void truncatedRecordsKeepTheirEpochsAndNoOthers() {
+        List<EpochStart> epochs = List.of(new EpochStart(2, 0), new EpochStart(3, 15));
+        emit(new Event.ReplicaOpened(1, now, "orders", 0, 0, 10, 15, epochs));
+
+        emit(new Event.LogTruncated(1, now, "orders", 0, 10, 15));
+
+        assertThat(log(1).ghosts().getFirst().epochs()).containsExactly(new EpochStart(2, 0));
+        assertThat(log(1).ghosts().getFirst().epochAt(14)).isEqualTo(2);
+    }
+
+    @Test
+    void onlyControllersVoteAndAQuorumWithoutAnyMissesNoMajority() {
+        emit(new Event.NodeStarted(4, now, true, false, 9_094, 0, ""));
+
+        assertThat(projector.snapshot().diagnostics().quorum().voters())
+                .extracting(QuorumStatus.Member::node)
+                .isEqualTo(ALL);
+        assertThat(QuorumStatus.EMPTY.hasNoMajority()).isFalse();
+    }
+
+    @Test
+    void aFaultCallsANodeAControllerOnlyIfItIsNoBroker() {
+        emit(new Event.NodeStarted(4, now, false, true, 0, 9_194, ""));
+        FaultText text = FaultText.in(projector.snapshot());
+
+        assertThat(List.of(3, 4, 5))
+                .map(node -> text.names().apply(node).toString())
+                .containsExactly("broker 3", "controller 4", "broker 5");
+    }
+
     private Snapshot.ReplicaView log(int node) {
         return Objects.requireNonNull(orders().log(node));
     }

@@ -7,6 +7,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.event.TransactionState;
 import dev.vitrine.projection.EventsByHand;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -14,6 +15,7 @@ import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -189,6 +191,156 @@ final class SnapshotTest extends EventsByHand {
         GroupStep reconciling = step("consumer", "Reconciling", 2);
         assertThat(reconciling.startsRebalance(step("consumer", "Stable", 1))).isTrue();
         assertThat(step("consumer", "Stable", 2).startsRebalance(reconciling)).isFalse();
+    }
+
+    @Test
+    void aNewTopicIsShownBeforeItsPartitions() {
+        assertThat(projector.snapshot().topics()).hasSize(1);
+
+        emit(new Event.TopicCreated(1, now, "clicks", "id-1", Map.of()));
+
+        assertThat(projector.snapshot().topic("clicks")).isNotNull();
+    }
+
+    @Test
+    void aSettingThatEveryNodeReportsHasOneActivityLine() {
+        int before = projector.snapshot().activity().size();
+        for (String value : Arrays.asList("5", "5", null, null)) {
+            emit(new Event.ConfigChanged(1, now, "topic orders", "retention.ms", value));
+        }
+
+        assertThat(linesFrom(before))
+                .containsExactly(
+                        "orders: retention.ms = 5", "orders: retention.ms is back to its default");
+    }
+
+    @Test
+    void whatAReplicaDropsOrDeletesHasAnActivityLine() {
+        int before = projector.snapshot().activity().size();
+        emit(new Event.DuplicateBatchReceived(1, now, "orders", 0, 3, 4));
+        emit(new Event.SegmentDeleted(2, now, "orders", 0, 0, 9, 100, new Reason.Other("too old")));
+
+        assertThat(linesFrom(before))
+                .containsExactly(
+                        "broker 1 ignores a duplicate batch in orders-0: offsets 3 to 4 are already"
+                                + " stored",
+                        "broker 2 deletes offsets 0 to 9 of orders-0: too old");
+    }
+
+    @Test
+    void eachStepOfAGroupHasAnActivityLineAndAnUnknownMemberHasItsId() {
+        int before = projector.snapshot().activity().size();
+        emit(new Event.GroupMemberJoined(1, now, "billing", "m-1", "ann", ""));
+        emit(new Event.GroupEpochBumped(1, now, "billing", 2));
+        emit(new Event.TargetAssignmentComputed(1, now, "billing", 2, "uniform", Map.of()));
+        emit(new Event.GroupMemberLeft(1, now, "billing", "m-2", Reason.NONE));
+
+        assertThat(linesFrom(before))
+                .containsExactly(
+                        "group billing: ann joined",
+                        "group billing: epoch 2",
+                        "group billing: uniform assigned for epoch 2",
+                        "group billing: m-2 left");
+    }
+
+    private List<String> linesFrom(int first) {
+        return projector.snapshot().activity().stream()
+                .skip(first)
+                .map(Snapshot.ActivityLine::text)
+                .toList();
+    }
+
+    @Test
+    void partitionsOfAMemberAndOfATransactionAreInOrder() {
+        Map<String, List<Integer>> unordered = Map.of("orders", List.of(1, 0));
+        List<Event.GroupMember> members =
+                List.of(new Event.GroupMember("m-1", "ann", "", unordered));
+        emit(new Event.GroupChanged(1, now, "billing", "classic", "Stable", 1, "", "", members));
+        emit(
+                new Event.TransactionChanged(
+                        1, now, "shop", 7, 0, TransactionState.ONGOING, unordered, Reason.NONE));
+
+        Snapshot snapshot = projector.snapshot();
+        assertThat(snapshot.groups().getFirst().members().getFirst().assignment())
+                .hasToString("[orders-0, orders-1]");
+        assertThat(snapshot.transactions().getFirst().partitions())
+                .hasToString("[orders-0, orders-1]");
+    }
+
+    @Test
+    void aGroupNamesItsProtocolAndKnowsItsLagFromItsFirstCommitOn() {
+        group("Stable", 1, "ann");
+        assertThat(projector.snapshot().groups().getFirst().protocol()).hasToString("classic");
+        assertThat(projector.snapshot().groups().getFirst().isLagKnown()).isFalse();
+
+        commit("billing", "orders", 0);
+
+        assertThat(projector.snapshot().groups().getFirst().isLagKnown()).isTrue();
+    }
+
+    @Test
+    void onlyTheGroupsWithTheNewestEventsKeepTheirHistory() {
+        for (int i = 0; i <= GroupHistory.GROUPS_MAX; i++) {
+            emit(new Event.GroupChanged(1, now, "g" + i, "classic", "Empty", 1, "", "", List.of()));
+        }
+
+        assertThat(projector.snapshot().groups())
+                .filteredOn(group -> group.past().equals(GroupHistory.NONE))
+                .extracting(Snapshot.GroupView::name)
+                .containsExactly("g0");
+    }
+
+    @Test
+    void theOldestEndedTransactionOfALogMakesRoomAndAnOpenOneStays() {
+        emit(new Event.LogTransactionChanged(1, now, "orders", 0, open(8, 0)));
+        for (long i = 1; i <= SnapshotLimits.LOG_TRANSACTIONS_MAX; i++) {
+            LogTransaction ended = new LogTransaction(7, 2 * i, 2 * i + 1, false);
+            emit(new Event.LogTransactionChanged(1, now, "orders", 0, ended));
+        }
+
+        assertThat(log().transactions())
+                .extracting(LogTransaction::firstOffset)
+                .hasSize(SnapshotLimits.LOG_TRANSACTIONS_MAX)
+                .startsWith(0L, 4L);
+    }
+
+    @Test
+    void aRangeHasItsFirstOffsetAndNotItsEnd() {
+        assertThat(List.of(2L, 3L, 4L, 5L))
+                .filteredOn(new Snapshot.Range(3, 5)::contains)
+                .containsExactly(3L, 4L);
+    }
+
+    @Test
+    void replacingOnePartKeepsAllOthers() {
+        commit("billing", "orders", 0);
+        answer("Produce", "NONE", "orders-0", Map.of("orders", List.of(0)));
+        Snapshot whole = projector.snapshot();
+        TopicView topic = whole.topics().getFirst();
+        Snapshot.PartitionView partition = topic.partitions().getFirst();
+        Snapshot.ClientView client = whole.clients().getFirst();
+        Snapshot.GroupView group = whole.groups().getFirst();
+
+        Snapshot rebuilt =
+                whole.with(
+                        List.of(
+                                topic.withPartitions(
+                                        List.of(partition.withLogs(partition.logs())))),
+                        List.of(client.withTotals(client.produced(), client.consumed())),
+                        List.of(group.withLags(group.lags())));
+
+        assertThat(rebuilt).isEqualTo(whole);
+    }
+
+    /// The window draws a part again only when it is another object.
+    @Test
+    void partsThatDidNotChangeAreTheSameObjects() {
+        twoTransactions();
+        Snapshot before = projector.snapshot();
+
+        assertThat(projector.snapshot().diagnostics()).isSameAs(before.diagnostics());
+        assertThat(projector.snapshot().timeline()).isSameAs(before.timeline());
+        assertThat(log().upTo(10, 10)).isSameAs(log());
     }
 
     private GroupStep step(String protocol, String state, int generation) {
