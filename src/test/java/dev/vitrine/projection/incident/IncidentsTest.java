@@ -467,4 +467,14 @@ final class IncidentsTest extends EventsByHand {
 
         assertThat(fresh.snapshot().diagnostics().incidents()).isEmpty();
     }
+
+    @Test
+    void newGroupDoesNotInheritTheTrendOfADeletedOneOfItsName() {
+        run(34, 200, 20);
+        emit(new Event.GroupDeleted(1, now, "billing", new Reason.DeletionRequested()));
+        stands(now + 1_000, 0, 9_000);
+        at(now + 1_000);
+
+        assertThat(incidents(Kind.GROWING_LAG)).noneMatch(Incident::lasts).hasSize(1);
+    }
 }

@@ -205,7 +205,7 @@ final class SnapshotTest extends EventsByHand {
     @Test
     void aSettingThatEveryNodeReportsHasOneActivityLine() {
         int before = projector.snapshot().activity().size();
-        for (String value : Arrays.asList("5", "5", null, null)) {
+        for (String value : Arrays.asList("5", "5", "5", null, null, null)) {
             emit(new Event.ConfigChanged(1, now, "topic orders", "retention.ms", value));
         }
 
@@ -341,6 +341,15 @@ final class SnapshotTest extends EventsByHand {
         assertThat(projector.snapshot().diagnostics()).isSameAs(before.diagnostics());
         assertThat(projector.snapshot().timeline()).isSameAs(before.timeline());
         assertThat(log().upTo(10, 10)).isSameAs(log());
+    }
+
+    @Test
+    void eachEventIsCounted() {
+        long before = projector.snapshot().counters().events();
+
+        kill(1);
+
+        assertThat(projector.snapshot().counters().events()).isEqualTo(before + 1);
     }
 
     private GroupStep step(String protocol, String state, int generation) {
