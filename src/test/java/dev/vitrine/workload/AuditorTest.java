@@ -280,6 +280,21 @@ final class AuditorTest {
         assertThat(audits).isEmpty();
     }
 
+    @Test
+    void theLedgerHearsOfATruncationThatASnapshotShows() {
+        RecordId id = ledger.sending("checkout", "orders", null);
+        emit(new Event.RecordsAppended(1, 2_000, "orders", 0, 5, 5, 0, 1, 100));
+        ledger.seen("orders", 0, 1, Map.of(5L, id));
+        emit(new Event.LogTruncated(1, 2_000, "orders", 0, 5, 6));
+
+        try (Auditor auditor =
+                new Auditor(ledger, (_, _, _) -> AuditResult.DECIDED, new LogsThatEndAt100())) {
+            auditor.observe(projector.snapshot());
+        }
+
+        assertThat(ledger.fate(id).standing()).isEqualTo(RecordStatus.TRUNCATED);
+    }
+
     private static final class LogsThatEndAt100 implements Auditor.Logs {
         @Override
         public long logEnd(TopicPartition id, int node) {
