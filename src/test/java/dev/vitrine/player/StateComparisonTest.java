@@ -145,9 +145,10 @@ final class StateComparisonTest extends EventsByHand {
     void partitionsOfInternalTopicsAreNotCompared() {
         emit(new Event.TopicCreated(1, now, "__consumer_offsets", "id-0", Map.of()));
         partition("__consumer_offsets", 0, ALL, 1, 0, Reason.NONE);
+        then = projector.snapshot();
 
-        assertThat(StateComparison.partitions(projector.snapshot()))
-                .map(each -> each.id().toString())
-                .containsExactly("orders-0");
+        partition("__consumer_offsets", 0, List.of(2), 2, 1, Reason.NONE);
+
+        assertThat(differences()).isEmpty();
     }
 }
