@@ -233,7 +233,7 @@ public final class Broker implements Node {
         }
     }
 
-    /// Stops in three steps: the other brokers take over leaderships, all logs are flushed, and the
+    /// Stops in three phases: the other brokers take over leaderships, all logs are flushed, and the
     /// quorum learns that this node resigned.
     private long stopWhenHandedOver() {
         if (stopped || (role != null && !role.mayStop())) {
@@ -247,10 +247,11 @@ public final class Broker implements Node {
             return lingerDeadlineMs;
         }
         if (releaseDeadlineMs == NEVER) {
-            releaseDeadlineMs = now + RELEASE_MAX_MS;
-            if (role != null) {
-                role.flush();
+            if (role != null && !role.flush()) {
+                lingerDeadlineMs = now;
+                return now;
             }
+            releaseDeadlineMs = now + RELEASE_MAX_MS;
             quorum.resign();
         }
         if (quorum.isResignationComplete() || now >= releaseDeadlineMs) {

@@ -380,7 +380,10 @@ final class BrokerRole implements IsrPort {
         next = Math.min(next, markers.onTime());
         next = Math.min(next, verification.onTime());
         next = Math.min(next, proposals.onTime());
-        next = Math.min(next, fetcher.onTime());
+        if (!replicas.isFlushing()) {
+            // Otherwise the last step of the flush would find all logs changed again.
+            next = Math.min(next, fetcher.onTime());
+        }
         next = Math.min(next, forwarding.onTime());
         next = Math.min(next, registration.onTime());
         startServing();
@@ -398,10 +401,16 @@ final class BrokerRole implements IsrPort {
         return registration.state() == Registration.State.GONE;
     }
 
-    /// Flushes all logs, and leaves the mark of a clean shutdown for the next process.
-    void flush() {
-        replicas.flush();
+    /// Flushes some logs. After the last, it leaves the mark of a clean shutdown for the next
+    /// process.
+    ///
+    /// @return whether all are flushed
+    boolean flush() {
+        if (!replicas.flush()) {
+            return false;
+        }
         registration.markCleanShutdown();
+        return true;
     }
 
     Replicas replicas() {

@@ -5,6 +5,7 @@ import dev.vitrine.coordinator.StoredRecord;
 import dev.vitrine.coordinator.TransactionalProducer;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Invariant;
+import dev.vitrine.log.StepBudget;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.Replicas;
 
@@ -26,6 +27,9 @@ import java.util.function.Consumer;
 
 /// Connects a coordinator with the partitions of its topic that this broker leads. It loads a
 /// partition when this broker becomes its leader, and appends the coordinator's records.
+///
+/// It loads as much in one step as a [StepBudget] allows. Meanwhile the coordinator answers
+/// COORDINATOR_LOAD_IN_PROGRESS.
 final class CoordinatorPartitions {
     /// No timeout: an appended record is either committed, or another broker becomes the leader. If
     /// a coordinator treated a record as missing that is in the log, its state would differ from
@@ -43,10 +47,15 @@ final class CoordinatorPartitions {
     /// The partitions that this broker leads, with their leader epochs.
     private final TreeMap<Integer, Integer> leaderEpochs = new TreeMap<>();
 
-    /// The partitions that wait to be loaded, with their leader epochs. They wait until the high
+    /// The partitions that are not completely loaded. They wait until the high
     /// watermark has reached the start of the epoch, because before that records of the previous
     /// leader may still turn out not to be committed.
-    private final TreeMap<Integer, Integer> loading = new TreeMap<>();
+    private final TreeMap<Integer, Load> loading = new TreeMap<>();
+
+    /// @param next the first offset that is not loaded
+    private record Load(int epoch, long next) {}
+
+    private final StepBudget budget = new StepBudget();
 
     private @Nullable Coordinator coordinator;
 
@@ -92,7 +101,7 @@ final class CoordinatorPartitions {
         }
         if (partition.isLeader()) {
             leaderEpochs.put(index, epoch);
-            loading.put(index, epoch);
+            loading.put(index, new Load(epoch, 0));
             coordinator().onElected(index, epoch);
         }
     }
@@ -140,9 +149,14 @@ final class CoordinatorPartitions {
                 result -> outcomes.add(() -> done.accept(outcome(result.error()))));
     }
 
-    /// The marker of a transaction is committed in a partition of the topic.
+    /// The marker of a transaction is committed in a partition of the topic. A partition that is
+    /// being loaded gets it from the log, after the records before it.
     void onMarker(int index, long producerId, boolean commit) {
-        outcomes.add(() -> coordinator().onTransactionEnded(index, producerId, commit));
+        outcomes.add(() -> {
+            if (!loading.containsKey(index)) {
+                coordinator().onTransactionEnded(index, producerId, commit);
+            }
+        });
     }
 
     /// The records are committed even if fewer than `min.insync.replicas` replicas are in sync.
@@ -154,11 +168,12 @@ final class CoordinatorPartitions {
     ///
     /// @return when to call this again
     long onTime() {
+        budget.renew();
         settle();
         coordinator().onTime();
         // The timers may have appended records, whose results can have deadlines too.
         settle();
-        return outcomes.isEmpty() ? coordinator().nextMs() : env.clock().nowMs();
+        return outcomes.isEmpty() && budget.hasRoom() ? coordinator().nextMs() : env.clock().nowMs();
     }
 
     /// Passes the results of appends to the coordinator, and loads partitions that are ready.
@@ -167,25 +182,29 @@ final class CoordinatorPartitions {
             outcomes.remove().run();
         }
         new TreeMap<>(loading)
-                .forEach((index, epoch) -> {
+                .forEach((index, load) -> {
                     Partition partition = replicas.find(topic, index);
                     if (partition != null
                             && partition.isLeader()
                             && partition.hasReachedEpochStart()) {
-                        loading.remove(index);
-                        load(partition, epoch);
+                        load(partition, load.epoch, load.next);
                     }
                 });
     }
 
     /// As in Kafka, a broker does not coordinate with a damaged log: its state would return to an
     /// older one, or to none. The next leader may have an undamaged log.
-    private void load(Partition partition, int epoch) {
+    private void load(Partition partition, int epoch, long fromOffset) {
         int index = partition.assignment().partition();
-        long next = partition.log().logStartOffset();
+        long next = Math.max(fromOffset, partition.log().logStartOffset());
         while (next < partition.highWatermark()) {
+            if (!budget.hasRoom()) {
+                loading.put(index, new Load(epoch, next));
+                return;
+            }
             MemoryRecords read =
                     partition.log().read(next, LOAD_BYTES, true, partition.highWatermark());
+            budget.countBytes(read.sizeInBytes());
             List<StoredRecord> records = new ArrayList<>();
             long before = next;
             for (MutableRecordBatch batch : read.batches()) {
@@ -210,6 +229,7 @@ final class CoordinatorPartitions {
                 break;
             }
         }
+        loading.remove(index);
         coordinator().loadComplete(index, epoch);
     }
 

@@ -1,10 +1,10 @@
 package dev.vitrine.broker;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.log.StepBudget;
 import dev.vitrine.replica.Assignment;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.Replicas;
-import dev.vitrine.replica.StepBudget;
 
 import org.apache.kafka.common.Uuid;
 
@@ -18,6 +18,8 @@ import java.util.function.Consumer;
 /// Two kinds of assignments can wait: one that opens a replica, and one that makes a replica the
 /// leader. Until then a client gets NOT_LEADER_OR_FOLLOWER, and tries again. All others take effect
 /// at once, so a broker never serves a partition that its metadata has taken from it.
+///
+/// The recovery of a large log takes several steps, and its assignment waits until the last.
 final class ReplicaBacklog {
     private enum Task {
         NONE,
@@ -79,6 +81,7 @@ final class ReplicaBacklog {
     /// A replica that never opens may have a folder from an earlier process.
     private void checkFolder(Assignment dropped) {
         if (replicas.find(dropped.topic(), dropped.partition()) == null) {
+            replicas.abandonRecovery(dropped.name());
             unchecked.add(dropped.name());
         }
     }
@@ -104,7 +107,7 @@ final class ReplicaBacklog {
                     switch (task) {
                         case NONE -> true;
                         case LEAD -> budget.take();
-                        case OPEN -> unchecked.isEmpty() && budget.left() > leads && budget.take();
+                        case OPEN -> unchecked.isEmpty() && budget.left() > leads && budget.hasRoom() && budget.take() && replicas.recover(assignment);
                     };
             if (task == Task.LEAD) {
                 leads--;

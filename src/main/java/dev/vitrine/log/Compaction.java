@@ -80,6 +80,9 @@ public final class Compaction {
     private @Nullable Segment cleaned;
     private ByteBuffer kept = ByteBuffer.allocate(0);
 
+    /// How much of the new segment is flushed. One flush at its end could take seconds.
+    private int flushedBytes;
+
     private int segmentsBefore;
     private int segmentsAfter;
     private long bytesBefore;
@@ -245,6 +248,9 @@ public final class Compaction {
         }
         if (seen < STEP_BYTES) {
             endGroup();
+        } else if (cleaned != null && cleaned.size() - flushedBytes >= StepBudget.BYTES_MAX) {
+            cleaned.flush();
+            flushedBytes = cleaned.size();
         }
     }
 
@@ -271,6 +277,7 @@ public final class Compaction {
         afterGroup = rest.subList(together.size(), rest.size());
         rest = together;
         cleaned = log.newSegment(base, Segment.CLEANED);
+        flushedBytes = 0;
     }
 
     private void keep(BatchScan at) {

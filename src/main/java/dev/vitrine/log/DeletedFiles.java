@@ -35,13 +35,14 @@ public final class DeletedFiles {
         }
     }
 
-    /// Deletes the files whose time is over.
+    /// Deletes the files whose time is over, at most [StepBudget#FILES_MAX].
     ///
     /// @return when the next file must be deleted
     public long onTime(long nowMs) {
-        while (!waiting.isEmpty() && waiting.peek().untilMs <= nowMs) {
+        int left = StepBudget.FILES_MAX;
+        while (left-- > 0 && !waiting.isEmpty() && waiting.peek().untilMs <= nowMs) {
             storage.delete(waiting.remove().path);
         }
-        return waiting.isEmpty() ? Node.NEVER : waiting.peek().untilMs;
+        return waiting.isEmpty() ? Node.NEVER : Math.max(nowMs, waiting.peek().untilMs);
     }
 }

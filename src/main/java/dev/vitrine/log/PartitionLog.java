@@ -74,7 +74,7 @@ public final class PartitionLog implements AutoCloseable {
     /// The running compaction.
     private @Nullable Compaction compaction;
 
-    private PartitionLog(
+    PartitionLog(
             Storage storage,
             String directory,
             LogConfig config,
@@ -114,7 +114,8 @@ public final class PartitionLog implements AutoCloseable {
 
     /// Opens the log in a folder, or creates one at offset 0, and recovers it after a crash: checks
     /// every batch, cuts the log at the first invalid one, and rebuilds indexes, epochs and the
-    /// states of the producers that have not expired. [#recovery] has the corrections.
+    /// states of the producers that have not expired. [#recovery] has the corrections. A
+    /// [Recovery] does the same in steps.
     ///
     /// @param clock the node's
     /// @param random for `segment.jitter.ms`
@@ -125,10 +126,7 @@ public final class PartitionLog implements AutoCloseable {
             Known known,
             Clock clock,
             RandomGenerator random) {
-        Recovery recovery = new Recovery(storage, directory, config, known.startOffset, clock);
-        recovery.run();
-        recovery.producers().expire(clock, config.producerExpirationMs());
-        return new PartitionLog(storage, directory, config, known, clock, random, recovery);
+        return new Recovery(storage, directory, config, known, clock).finish(config, random);
     }
 
     /// What was wrong when the log was opened.
@@ -407,9 +405,16 @@ public final class PartitionLog implements AutoCloseable {
     /// deleted, an empty one begins.
     ///
     /// @param highWatermark no record at or above it is deleted
-    public List<Deleted> retain(long highWatermark, DeletedFiles deletedFiles) {
-        List<Retention.Expired> expired =
-                Retention.decide(segments.all(), config.cleanup(), startOffset, highWatermark);
+    /// @param budget when it has no room left, segments may remain for the next call
+    public List<Deleted> retain(long highWatermark, DeletedFiles deletedFiles, StepBudget budget) {
+        List<Retention.Expired> expired = new ArrayList<>();
+        for (Retention.Expired each :
+                Retention.decide(segments.all(), config.cleanup(), startOffset, highWatermark)) {
+            if (budget.hasRoom()) {
+                budget.countFiles(Segment.FILES);
+                expired.add(each);
+            }
+        }
         if (expired.isEmpty()) {
             return List.of();
         }

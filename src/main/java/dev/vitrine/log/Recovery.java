@@ -10,9 +10,12 @@ import dev.vitrine.event.Reason.Damage;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 
 /// Opens a log's files and trusts only their batches. It rebuilds everything else (indexes, epochs,
 /// producers) from them, and corrects files that differ. Only what deleted batches said of their
@@ -28,13 +31,16 @@ import java.util.Optional;
 /// segment the three fields that no checksum covers are compared with other data: base offset and
 /// length with the neighbouring batches, the leader epoch with the checkpoint, which is durable
 /// before the first batch of an epoch.
-final class Recovery {
+///
+/// The work is done in steps. A process that ends between two of them leaves files that the next
+/// recovery accepts.
+public final class Recovery {
     private static final byte MAGIC = 2;
 
     private final Storage storage;
     private final String directory;
     private final LogConfig config;
-    private final long knownStart;
+    private final PartitionLog.Known known;
     private final Clock clock;
     private final boolean gaps;
 
@@ -47,22 +53,58 @@ final class Recovery {
     private final List<String> indexesRebuilt = new ArrayList<>();
 
     /// The epochs in the checkpoint file, null when it is missing or malformed.
-    private @Nullable List<EpochStart> checkpoint;
+    private final @Nullable List<EpochStart> checkpoint;
 
     /// Whether it agrees with every batch so far.
     private boolean checkpointAgrees = true;
 
-    /// @param knownStart the last known start of the log, which may be lost by now
-    Recovery(Storage storage, String directory, LogConfig config, long knownStart, Clock clock) {
+    /// The files that must be deleted first.
+    private final ArrayDeque<String> leftovers = new ArrayDeque<>();
+
+    /// The base offsets of the segments whose check has not begun.
+    private final ArrayDeque<Long> unchecked = new ArrayDeque<>();
+
+    /// The scan of the last of [#segments], until that is checked.
+    private @Nullable BatchScan scan;
+
+    /// Whether the log was cut, so that all further segments are dropped.
+    private boolean broken;
+
+    /// How many segments have correct index files.
+    private int settled;
+
+    private Phase phase = Phase.DELETING;
+
+    private enum Phase {
+        DELETING,
+        CHECKING,
+        SETTLING,
+        DONE
+    }
+
+    /// @param known its start of the log may be lost by now
+    public Recovery(
+            Storage storage,
+            String directory,
+            LogConfig config,
+            PartitionLog.Known known,
+            Clock clock) {
         this.storage = storage;
         this.directory = directory;
         this.config = config;
-        this.knownStart = knownStart;
+        this.known = known;
         this.clock = clock;
         this.gaps = storage.readWhole(directory + "/" + PartitionLog.GAPS).isPresent();
         this.epochs = new LeaderEpochs(storage, directory);
         this.snapshots =
                 new ProducerSnapshots(storage, directory, baseOffsets(ProducerSnapshots.ENDING));
+        this.checkpoint = epochs.read().orElse(null);
+        for (String name : storage.list(directory)) {
+            // Files of deleted segments, and compacted segments that were not complete.
+            if (name.endsWith(Segment.DELETED) || name.endsWith(Segment.CLEANED)) {
+                leftovers.add(directory + "/" + name);
+            }
+        }
     }
 
     List<Segment> segments() {
@@ -87,33 +129,87 @@ final class Recovery {
     }
 
     long startOffset() {
-        return Math.max(knownStart, segments.getFirst().baseOffset());
+        return Math.max(known.startOffset(), segments.getFirst().baseOffset());
     }
 
     RecoveryReport report() {
         return new RecoveryReport(List.copyOf(cuts), List.copyOf(indexesRebuilt));
     }
 
-    void run() {
-        Optional<List<EpochStart>> read = epochs.read();
-        checkpoint = read.orElse(null);
-        finishDeletions();
-        finishSwaps();
-        List<Long> bases = baseOffsets();
-        boolean broken = false;
-        for (int i = 0; i < bases.size(); i++) {
-            boolean last = i == bases.size() - 1;
-            Segment segment = new Segment(storage, directory, bases.get(i), clock);
-            broken = broken || !follows(segment);
-            if (broken) {
-                drop(segment);
-            } else {
-                settleSnapshot(segment);
-                segments.add(segment);
-                broken = !check(segment, last);
+    /// Continues as far as the budget allows.
+    ///
+    /// @return whether nothing is left to do
+    public boolean step(StepBudget budget) {
+        while (phase != Phase.DONE && budget.hasRoom()) {
+            switch (phase) {
+                case DELETING -> deleteNext(budget);
+                case CHECKING -> checkNext(budget);
+                case SETTLING -> settleNext(budget);
+                case DONE -> {}
             }
         }
-        if (!segments.isEmpty() && segments.getLast().nextOffset() < knownStart) {
+        return phase == Phase.DONE;
+    }
+
+    /// Does all that is left, and hands the files to the log.
+    ///
+    /// @param current the log's settings, which may have changed since the recovery began
+    /// @param random for `segment.jitter.ms`
+    public PartitionLog finish(LogConfig current, RandomGenerator random) {
+        StepBudget budget = new StepBudget();
+        while (!step(budget)) {
+            budget.renew();
+        }
+        producers.expire(clock, current.producerExpirationMs());
+        return new PartitionLog(storage, directory, current, known, clock, random, this);
+    }
+
+    /// Closes the files of a recovery that will not be finished.
+    public void abandon() {
+        segments.forEach(Segment::close);
+    }
+
+    private void deleteNext(StepBudget budget) {
+        if (leftovers.isEmpty()) {
+            finishSwaps();
+            unchecked.addAll(baseOffsets());
+            phase = Phase.CHECKING;
+        } else {
+            budget.countFiles(1);
+            storage.delete(leftovers.remove());
+        }
+    }
+
+    private void checkNext(StepBudget budget) {
+        if (scan != null) {
+            checkBatch(scan, budget);
+        } else if (unchecked.isEmpty()) {
+            endChecks();
+            phase = Phase.SETTLING;
+        } else {
+            budget.countFiles(1);
+            beginCheck(new Segment(storage, directory, unchecked.remove(), clock));
+        }
+    }
+
+    private void beginCheck(Segment segment) {
+        broken = broken || !follows(segment);
+        if (broken) {
+            drop(segment);
+            return;
+        }
+        settleSnapshot(segment);
+        segments.add(segment);
+        long fileSize = segment.fileSize();
+        if (fileSize > Integer.MAX_VALUE) {
+            throw new StorageException(
+                    segment.path() + " has " + fileSize + " bytes, more than a segment can have");
+        }
+        scan = segment.scan(0, fileSize);
+    }
+
+    private void endChecks() {
+        if (!segments.isEmpty() && segments.getLast().nextOffset() < known.startOffset()) {
             // The end of the log is lost, and everything before it was deleted earlier.
             segments.forEach(Segment::delete);
             segments.clear();
@@ -121,14 +217,26 @@ final class Recovery {
             epochs.forgetFrom(0);
         }
         if (segments.isEmpty()) {
-            segments.add(new Segment(storage, directory, knownStart, clock));
+            segments.add(new Segment(storage, directory, known.startOffset(), clock));
         }
         deleteOrphans();
         snapshots.deleteAllBut(segments);
-        settle();
-        restoreEpochs();
-        if (read.isEmpty() ? !epochs.entries().isEmpty() : !epochs.entries().equals(checkpoint)) {
-            epochs.write();
+    }
+
+    private void settleNext(StepBudget budget) {
+        Segment segment = segments.get(settled++);
+        budget.countFiles(Segment.FILES - 1);
+        budget.countBytes((long) segment.offsetIndexEntries() * SparseIndex.OFFSET_ENTRY_BYTES);
+        if (settled < segments.size()) {
+            segment.noteSealed(config);
+        }
+        indexesRebuilt.addAll(segment.settleIndexes());
+        if (settled == segments.size()) {
+            restoreEpochs();
+            if (!epochs.entries().equals(checkpoint == null ? List.of() : checkpoint)) {
+                epochs.write();
+            }
+            phase = Phase.DONE;
         }
     }
 
@@ -159,24 +267,15 @@ final class Recovery {
         return bases;
     }
 
-    /// Deletes files of deleted segments, and compacted segments that were not complete.
-    private void finishDeletions() {
-        for (String name : storage.list(directory)) {
-            if (name.endsWith(Segment.DELETED) || name.endsWith(Segment.CLEANED)) {
-                storage.delete(directory + "/" + name);
-            }
-        }
-    }
-
     /// A complete compacted segment replaces the segments whose offsets it covers. A segment after
     /// its last record may remain: its records are valid, though compaction would remove them.
     private void finishSwaps() {
         for (long base : baseOffsets(Segment.LOG + Segment.SWAP)) {
             Segment swap = new Segment(storage, directory, base, clock, Segment.SWAP);
-            BatchScan scan = swap.scan(0, swap.fileSize());
+            BatchScan batches = swap.scan(0, swap.fileSize());
             long end = base + 1;
-            while (scan.next()) {
-                end = BatchHeader.lastOffset(scan.bytes(), scan.at()) + 1;
+            while (batches.next()) {
+                end = BatchHeader.lastOffset(batches.bytes(), batches.at()) + 1;
             }
             for (long covered : baseOffsets()) {
                 if (covered >= base && covered < end) {
@@ -231,44 +330,42 @@ final class Recovery {
         segment.delete();
     }
 
-    /// @return whether the segment is complete
-    private boolean check(Segment segment, boolean last) {
-        long fileSize = segment.fileSize();
-        if (fileSize > Integer.MAX_VALUE) {
-            throw new StorageException(
-                    segment.path() + " has " + fileSize + " bytes, more than a segment can have");
+    /// Checks the next batch. At the end of the segment, or at a fault, the scan ends.
+    private void checkBatch(BatchScan batches, StepBudget budget) {
+        Segment segment = segments.getLast();
+        boolean last = unchecked.isEmpty();
+        boolean hasNext = batches.next();
+        Reason fault =
+                hasNext
+                        ? faultOf(batches.bytes(), batches.at(), segment, last)
+                        : batches.whyItEnded();
+        if (hasNext && fault == null) {
+            budget.countBytes(batches.size());
+            note(batches.bytes(), batches.at(), segment);
+            return;
         }
-        BatchScan scan = segment.scan(0, fileSize);
-        @Nullable Reason fault = null;
-        while (fault == null && scan.next()) {
-            fault = faultOf(scan.bytes(), scan.at(), segment, last);
-            if (fault == null) {
-                segment.note(scan.bytes(), scan.at(), config, false);
-                ProducerStates.TransactionChange change = producers.note(scan.bytes(), scan.at());
-                if (change != null && change.aborted() != null) {
-                    segment.noteAborted(change.aborted());
-                }
-                epochs.note(
-                        BatchHeader.leaderEpoch(scan.bytes(), scan.at()),
-                        BatchHeader.baseOffset(scan.bytes(), scan.at()));
-            }
+        scan = null;
+        if (fault != null) {
+            cuts.add(
+                    new RecoveryReport.Cut(
+                            segment.path(),
+                            segment.size(),
+                            segment.nextOffset(),
+                            segment.fileSize() - segment.size(),
+                            fault,
+                            last));
+            segment.cutToNoted();
+            broken = true;
         }
-        if (fault == null) {
-            fault = scan.whyItEnded();
+    }
+
+    private void note(ByteBuffer bytes, int at, Segment segment) {
+        segment.note(bytes, at, config, false);
+        ProducerStates.TransactionChange change = producers.note(bytes, at);
+        if (change != null && change.aborted() != null) {
+            segment.noteAborted(change.aborted());
         }
-        if (fault == null) {
-            return true;
-        }
-        cuts.add(
-                new RecoveryReport.Cut(
-                        segment.path(),
-                        segment.size(),
-                        segment.nextOffset(),
-                        fileSize - segment.size(),
-                        fault,
-                        last));
-        segment.cutToNoted();
-        return false;
+        epochs.note(BatchHeader.leaderEpoch(bytes, at), BatchHeader.baseOffset(bytes, at));
     }
 
     private @Nullable Reason faultOf(ByteBuffer bytes, int at, Segment segment, boolean last) {
@@ -292,9 +389,9 @@ final class Recovery {
         if (epoch < epochs.latest()) {
             return new Reason.LogDamaged(Damage.EPOCH_ORDER, epoch, epochs.latest());
         }
-        boolean known = isKnown(epoch, base);
-        checkpointAgrees &= known;
-        if (last && !known) {
+        boolean agrees = isKnown(epoch, base);
+        checkpointAgrees &= agrees;
+        if (last && !agrees) {
             return new Reason.LogDamaged(Damage.EPOCH_UNKNOWN, epoch, 0);
         }
         return null;
@@ -318,6 +415,8 @@ final class Recovery {
 
     /// Deletes indexes without a segment. A removed segment or an interrupted deletion leaves them.
     private void deleteOrphans() {
+        TreeSet<Long> bases = new TreeSet<>();
+        segments.forEach(segment -> bases.add(segment.baseOffset()));
         for (String name : storage.list(directory)) {
             int dot = name.indexOf('.');
             String kind = dot < 0 ? "" : name.substring(dot);
@@ -325,23 +424,10 @@ final class Recovery {
                     || kind.equals(Segment.TIME_INDEX)
                     || kind.equals(AbortedIndex.ENDING)) {
                 Optional<Long> base = baseOffset(name.substring(0, dot));
-                boolean owned =
-                        base.isEmpty()
-                                || segments.stream()
-                                        .anyMatch(s -> s.baseOffset() == base.orElseThrow());
-                if (!owned) {
+                if (base.isPresent() && !bases.contains(base.get())) {
                     storage.delete(directory + "/" + name);
                 }
             }
-        }
-    }
-
-    private void settle() {
-        for (Segment segment : segments) {
-            if (segment != segments.getLast()) {
-                segment.noteSealed(config);
-            }
-            indexesRebuilt.addAll(segment.settleIndexes());
         }
     }
 }

@@ -39,6 +39,9 @@ final class Segment {
     /// more.
     static final int READ_BYTES_MAX = 16 << 20;
 
+    /// The files that every segment has: its batches and two indexes.
+    static final int FILES = 3;
+
     private static final long NO_TIMESTAMP = -1;
 
     private final Storage storage;

@@ -17,5 +17,5 @@
 ///    back, and `AbortedIndex` those whose records readers skip.
 ///
 /// [dev.vitrine.log.LogConfig] has the settings, with `CleanupPolicy`, `TimestampConfig` and
-/// `Codec`.
+/// `Codec`. [dev.vitrine.log.StepBudget] limits the work of one step.
 package dev.vitrine.log;

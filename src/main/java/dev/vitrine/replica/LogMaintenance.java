@@ -8,6 +8,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.log.Compaction;
 import dev.vitrine.log.DeletedFiles;
 import dev.vitrine.log.DirtyRange;
+import dev.vitrine.log.StepBudget;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,9 @@ import java.util.function.Supplier;
 /// flushes, deletes files in the trash, and forgets idempotent producers that have expired.
 ///
 /// It compacts one log at a time, in small steps, so that the node can do other work between them.
+/// Retention takes several steps too, when it has many segments to delete.
 final class LogMaintenance {
-    /// The pause between two steps of a compaction.
+    /// The pause between two steps of a compaction, or of retention.
     static final long STEP_PAUSE_MS = 1;
 
     /// The most keys that one run of compaction remembers, whatever
@@ -38,6 +40,7 @@ final class LogMaintenance {
     private final DeletedFiles trash;
     private final Consumer<Event> events;
     private final int nodeId;
+    private final StepBudget budget = new StepBudget();
     private long nextRetentionMs;
     private long nextCompactionMs;
     private long nextProducersMs;
@@ -64,9 +67,10 @@ final class LogMaintenance {
 
     long onTime() {
         long now = now();
+        budget.renew();
         if (now >= nextRetentionMs) {
-            nextRetentionMs = now + retentionIntervalMs();
-            forEach(partition -> partition.retain(trash));
+            forEach(partition -> partition.retain(trash, budget));
+            nextRetentionMs = now + (budget.hasRoom() ? retentionIntervalMs() : STEP_PAUSE_MS);
         }
         if (now >= nextCompactionMs) {
             nextCompactionMs = cleans() ? compact(now) : Node.NEVER;
@@ -90,7 +94,7 @@ final class LogMaintenance {
             run = begin();
         }
         if (run == null) {
-            return now + cleanerBackoffMs();
+            return now + (budget.hasRoom() ? cleanerBackoffMs() : STEP_PAUSE_MS);
         }
         if (run.compaction.step()) {
             return now + STEP_PAUSE_MS;
@@ -112,7 +116,7 @@ final class LogMaintenance {
                 if (!partition.log().config().compacted()) {
                     continue;
                 }
-                partition.retain(trash);
+                partition.retain(trash, budget);
                 DirtyRange dirty = partition.log().dirt(partition.highWatermark());
                 if (dirty.isDue() && (most == null || dirty.ratio() > most.ratio())) {
                     dirtiest = partition;

@@ -8,6 +8,7 @@ import dev.vitrine.log.AppendOrigin;
 import dev.vitrine.log.DeletedFiles;
 import dev.vitrine.log.EpochEnd;
 import dev.vitrine.log.PartitionLog;
+import dev.vitrine.log.StepBudget;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -394,8 +395,8 @@ public final class Partition {
     }
 
     /// Deletes the segments that the retention settings no longer keep.
-    void retain(DeletedFiles trash) {
-        replica.retain(trash);
+    void retain(DeletedFiles trash, StepBudget budget) {
+        replica.retain(trash, budget);
     }
 
     // ---- common ---------------------------------------------------------------------------------

@@ -5,6 +5,7 @@ import dev.vitrine.env.Invariant;
 import dev.vitrine.event.Event;
 import dev.vitrine.log.DeletedFiles;
 import dev.vitrine.log.PartitionLog;
+import dev.vitrine.log.StepBudget;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -187,9 +188,9 @@ final class Replica {
     }
 
     /// Deletes the segments that the retention settings no longer keep.
-    void retain(DeletedFiles trash) {
+    void retain(DeletedFiles trash, StepBudget budget) {
         long start = log.logStartOffset();
-        for (PartitionLog.Deleted segment : log.retain(highWatermark, trash)) {
+        for (PartitionLog.Deleted segment : log.retain(highWatermark, trash, budget)) {
             emit(
                     new Event.SegmentDeleted(
                             nodeId,

@@ -7,10 +7,13 @@ import dev.vitrine.env.Node;
 import dev.vitrine.event.Event;
 import dev.vitrine.log.LogConfig;
 import dev.vitrine.log.PartitionLog;
+import dev.vitrine.log.Recovery;
+import dev.vitrine.log.StepBudget;
 
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,6 +48,14 @@ public final class Replicas {
 
     /// The logs of deleted replicas that are still on the disk, by the names of their partitions.
     private final TreeMap<String, PartitionLog> retired = new TreeMap<>();
+
+    /// The logs that are not open yet and whose recovery has begun, by the same names.
+    private final TreeMap<String, Opening> opening = new TreeMap<>();
+
+    private record Opening(Uuid topicId, Recovery recovery) {}
+
+    /// The replicas that [#flush] has not reached yet; null before its first call.
+    private @Nullable ArrayDeque<Assignment> unflushed;
 
     /// How often the checkpoint files are written.
     private final long checkpointIntervalMs;
@@ -144,20 +155,48 @@ public final class Replicas {
         return partition;
     }
 
-    private Partition open(Assignment assignment) {
+    /// Recovers the log of a replica that is not open, as far as the [#budget] allows.
+    ///
+    /// @return whether that is complete, so that [#apply] takes no time
+    public boolean recover(Assignment assignment) {
+        return recoveryOf(assignment).step(budget);
+    }
+
+    /// Ends the recovery of a partition's log, if it has begun.
+    public void abandonRecovery(String name) {
+        Opening begun = opening.remove(name);
+        if (begun != null) {
+            begun.recovery.abandon();
+        }
+    }
+
+    private Recovery recoveryOf(Assignment assignment) {
         String name = assignment.name();
+        Opening begun = opening.get(name);
+        if (begun != null && begun.topicId.equals(assignment.topicId())) {
+            return begun.recovery;
+        }
+        abandonRecovery(name);
         deleteRetiredLog(name);
         if (folders.prepare(assignment)) {
             checkpoints.forget(name);
         }
-        PartitionLog log =
-                PartitionLog.open(
+        Recovery recovery =
+                new Recovery(
                         env.storage(),
                         folders.pathOf(name),
                         logConfig.apply(assignment.topic()),
                         checkpoints.known(name),
-                        env.clock(),
-                        env.random());
+                        env.clock());
+        opening.put(name, new Opening(assignment.topicId(), recovery));
+        return recovery;
+    }
+
+    private Partition open(Assignment assignment) {
+        String name = assignment.name();
+        PartitionLog log =
+                recoveryOf(assignment).finish(logConfig.apply(assignment.topic()), env.random());
+        opening.remove(name);
         log.recovery()
                 .events(nodeId, env.clock().nowMs(), assignment.topic(), assignment.partition())
                 .forEach(events);
@@ -324,18 +363,46 @@ public final class Replicas {
         return Math.max(1, config.lagMaxMs() / 2);
     }
 
-    /// Flushes all logs for a clean shutdown.
-    public void flush() {
+    /// Does one step of the flush for a clean shutdown. The last step also flushes what was
+    /// appended between the steps.
+    ///
+    /// @return whether all logs are flushed
+    public boolean flush() {
+        if (unflushed == null) {
+            ArrayDeque<Assignment> all = new ArrayDeque<>();
+            byTopic.values().forEach(each -> each.values().forEach(p -> all.add(p.assignment())));
+            unflushed = all;
+        }
+        StepBudget step = new StepBudget();
+        while (!unflushed.isEmpty()) {
+            if (step.left() == 0 || !step.hasRoom()) {
+                return false;
+            }
+            Assignment next = unflushed.remove();
+            Partition partition = find(next.topic(), next.partition());
+            PartitionLog log = partition == null ? null : partition.log();
+            if (log != null && log.flushedOffset() < log.logEndOffset() && step.take()) {
+                step.countBytes(log.sizeBytes());
+                log.flush();
+            }
+        }
         byTopic.values().forEach(each -> each.values().forEach(p -> p.log().flush()));
         updateCheckpoints();
         checkpoints.write();
         checkpoints.writeStarts();
+        return true;
+    }
+
+    /// Whether [#flush] needs another step.
+    public boolean isFlushing() {
+        return unflushed != null && !unflushed.isEmpty();
     }
 
     /// Closes the files.
     public void close() {
         byTopic.values().forEach(each -> each.values().forEach(p -> p.log().close()));
         retired.values().forEach(PartitionLog::close);
+        opening.values().forEach(each -> each.recovery.abandon());
     }
 
     private void updateCheckpoints() {

@@ -6,17 +6,20 @@ import dev.vitrine.broker.api.MetadataView;
 import dev.vitrine.config.Settings;
 import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.StoredRecord;
+import dev.vitrine.coordinator.TransactionalProducer;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Node;
 import dev.vitrine.group.ConsumerGroupHeartbeat;
 import dev.vitrine.group.GroupConfig;
 import dev.vitrine.group.GroupCoordinator;
+import dev.vitrine.group.GroupRecord;
 import dev.vitrine.group.OffsetCommit;
 import dev.vitrine.group.OffsetFetch;
 import dev.vitrine.group.OffsetFetchResult;
 import dev.vitrine.group.Topics;
 import dev.vitrine.log.LogConfig;
 import dev.vitrine.log.MemoryStorage;
+import dev.vitrine.log.StepBudget;
 import dev.vitrine.replica.Assignment;
 import dev.vitrine.replica.IsrPort;
 import dev.vitrine.replica.Partition;
@@ -26,6 +29,9 @@ import dev.vitrine.replica.Replicas;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
@@ -143,6 +149,78 @@ final class CoordinatorPartitionsTest {
         states.onAssigned(apply(topic, 2, 2, 1));
         states.onTime();
         assertThat(loaded.byPartition).isEqualTo(Map.of(0, 1, 1, 5, 2, 2));
+    }
+
+    @Test
+    void largePartitionIsLoadedInStepsAndAnswersLoadInProgress() {
+        fillForThreeSteps();
+        commit("first", 4);
+        disk.bytesRead = 0;
+        elect(2);
+        for (int step = 0; step < 2; step++) {
+            assertThat(disk.bytesRead).isBetween(1L, StepBudget.BYTES_MAX * 3L / 2);
+            assertThat(fetched("first")).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
+            disk.bytesRead = 0;
+            long nextMs = offsets.onTime();
+            assertThat(nextMs == nowMs).as("another step is due").isEqualTo(step == 0);
+        }
+        assertThat(fetched("first")).isEqualTo("NONE 4");
+    }
+
+    @Test
+    void electionDuringTheLoadBeginsItAgain() {
+        fillForThreeSteps();
+        elect(2);
+        assertThat(fetched("first")).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
+        elect(4);
+        offsets.onTime();
+        offsets.onTime();
+        assertThat(fetched("first")).isEqualTo("NONE 3");
+    }
+
+    /// Out of order, the marker of the second transaction would commit the first.
+    @Test
+    void markerDuringTheLoadEndsOnlyItsOwnTransaction() {
+        TransactionalProducer producer = new TransactionalProducer(7, (short) 0);
+        offsets.append(0, producer, List.of(stored("first", 5, "")), _ -> {});
+        fillForThreeSteps();
+        endTransaction(ControlRecordType.ABORT);
+        offsets.append(0, producer, List.of(stored("second", 6, "")), _ -> {});
+        elect(2);
+        assertThat(fetched("first")).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
+
+        endTransaction(ControlRecordType.COMMIT);
+        offsets.onTime();
+        offsets.onTime();
+        assertThat(fetched("first")).isEqualTo("NONE 3");
+        assertThat(fetched("second")).isEqualTo("NONE 6");
+    }
+
+    private void endTransaction(ControlRecordType how) {
+        partition()
+                .appendAsCoordinator(
+                        MemoryRecords.withEndTransactionMarker(
+                                nowMs, 7, (short) 0, new EndTransactionMarker(how, 0)),
+                        -1,
+                        1_000,
+                        result -> {
+                            assertThat(result.error()).isEqualTo(Errors.NONE);
+                            offsets.onMarker(0, 7, how == ControlRecordType.COMMIT);
+                        });
+    }
+
+    private void fillForThreeSteps() {
+        String metadata = "m".repeat(30_000);
+        while (partition().log().sizeBytes() < StepBudget.BYTES_MAX * 11L / 4) {
+            offsets.append(0, null, List.of(stored("other", 1, metadata)), _ -> {});
+        }
+    }
+
+    private StoredRecord stored(String group, long offset, String metadata) {
+        GroupRecord record =
+                new GroupRecord.OffsetCommitted(
+                        group, "orders", 0, offset, -1, metadata, nowMs, -1, Uuid.ZERO_UUID);
+        return new StoredRecord(record.key(), record.value());
     }
 
     private static final class LoadedEpochs implements Coordinator {

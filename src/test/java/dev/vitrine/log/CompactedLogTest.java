@@ -177,7 +177,7 @@ final class CompactedLogTest {
     void aRunEndsWhenItsSegmentsAreDeletedUnderIt() throws InvalidRecordsException {
         assertRunEndsAfter(() -> {
             log.raiseStartTo(2);
-            assertThat(log.retain(log.logEndOffset(), deletedFiles)).hasSize(1);
+            assertThat(log.retain(log.logEndOffset(), deletedFiles, new StepBudget())).hasSize(1);
         });
     }
 

@@ -158,7 +158,7 @@ final class CompactedTransactionsTest {
         }
         end(7, true);
         log.raiseStartTo(log.logEndOffset() - 1);
-        log.retain(log.logEndOffset(), trash);
+        log.retain(log.logEndOffset(), trash, new StepBudget());
         for (int i = 0; i < 3; i++) {
             compact();
             now += DELETE_RETENTION_MS;

@@ -55,7 +55,7 @@ final class LogFilesTest {
         append(30);
         log.truncateTo(20);
         log.raiseStartTo(10);
-        log.retain(20, new DeletedFiles(storage));
+        log.retain(20, new DeletedFiles(storage), new StepBudget());
         assertClosesAll();
         log = open();
         log.truncateFullyAndStartAt(5);

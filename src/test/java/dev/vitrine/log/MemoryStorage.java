@@ -23,8 +23,14 @@ public final class MemoryStorage implements Storage {
     /// How many times something was read from an open file.
     public int reads;
 
+    /// How many bytes these reads returned.
+    public long bytesRead;
+
     /// How many times a file was flushed.
-    int flushes;
+    public int flushes;
+
+    /// The most bytes that one flush made durable.
+    int mostBytesFlushed;
 
     /// Changes to the disk until the process is killed in the middle of one; none for a negative
     /// number.
@@ -33,8 +39,16 @@ public final class MemoryStorage implements Storage {
     private final List<Handle> open = new ArrayList<>();
 
     /// The paths of the files that are open, as they were opened.
-    List<String> openFiles() {
+    public List<String> openFiles() {
         return open.stream().map(handle -> handle.path).toList();
+    }
+
+    /// The bytes that a power loss may take from the files whose paths match.
+    public long unflushedBytes(String regex) {
+        return files.entrySet().stream()
+                .filter(file -> file.getKey().matches(regex))
+                .mapToLong(file -> file.getValue().size - file.getValue().durable)
+                .sum();
     }
 
     /// The process is gone.
@@ -226,6 +240,7 @@ public final class MemoryStorage implements Storage {
         public int read(ByteBuffer into, long position) {
             reads++;
             int count = (int) Math.max(0, Math.min(into.remaining(), data.size - position));
+            bytesRead += count;
             into.put(data.bytes, (int) position, count);
             return count;
         }
@@ -241,6 +256,7 @@ public final class MemoryStorage implements Storage {
         public void flush() {
             change();
             flushes++;
+            mostBytesFlushed = Math.max(mostBytesFlushed, data.size - data.durable);
             data.makeDurable();
         }
 

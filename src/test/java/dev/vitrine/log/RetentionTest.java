@@ -54,7 +54,7 @@ final class RetentionTest {
 
     private List<String> retain(long highWatermark, long atMs) {
         nowMs = atMs;
-        return log.retain(highWatermark, trash).stream()
+        return log.retain(highWatermark, trash, new StepBudget()).stream()
                 .map(each ->
                         each.baseOffset()
                                 + ".."
@@ -126,14 +126,14 @@ final class RetentionTest {
         open(Configs.kept().retention(-1, 250));
         append(1, 2, 3, 4, 5, 6);
         long before = log.sizeBytes();
-        List<Deleted> deleted = log.retain(6, trash);
+        List<Deleted> deleted = log.retain(6, trash, new StepBudget());
         assertThat(deleted).isNotEmpty();
         assertThat(deleted.getFirst().why()).isEqualTo(new Reason.LogTooLarge(250));
         // It stops before it would be too small.
         assertThat(log.sizeBytes()).isBetween(250L, before - 1);
         assertThat(deleted.stream().mapToLong(Deleted::bytes).sum())
                 .isEqualTo(before - log.sizeBytes());
-        assertThat(log.retain(6, trash)).isEmpty();
+        assertThat(log.retain(6, trash, new StepBudget())).isEmpty();
     }
 
     @Test
@@ -142,10 +142,10 @@ final class RetentionTest {
         append(11, 12, 13, 14, 15, 16);
         long segment = log.sizeBytes() / 3;
         log.configure(Configs.kept().retention(-1, 2 * segment).config());
-        assertThat(log.retain(6, trash)).hasSize(1);
+        assertThat(log.retain(6, trash, new StepBudget())).hasSize(1);
         assertThat(log.sizeBytes()).isEqualTo(2 * segment);
         log.configure(Configs.kept().retention(-1, 0).config());
-        log.retain(6, trash);
+        log.retain(6, trash, new StepBudget());
         assertThat(log.sizeBytes()).isZero();
         assertThat(log.logEndOffset()).isEqualTo(6);
     }

@@ -108,7 +108,7 @@ final class TransactionModelTest {
             if (compacted) {
                 compact();
             }
-            log.retain(highWatermark, trash);
+            log.retain(highWatermark, trash, new StepBudget());
         } else if (dice < 95) {
             log.close();
             log = open();

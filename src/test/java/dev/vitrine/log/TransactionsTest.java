@@ -138,7 +138,7 @@ final class TransactionsTest {
             append(of("later"));
         }
         log.raiseStartTo(log.logEndOffset() - 1);
-        log.retain(log.logEndOffset(), new DeletedFiles(storage));
+        log.retain(log.logEndOffset(), new DeletedFiles(storage), new StepBudget());
         String before = log.producers();
         reopen();
         assertThat(log.producers()).isEqualTo(before).contains("8 epoch 0 in a transaction from 2");
