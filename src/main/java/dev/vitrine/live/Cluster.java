@@ -504,6 +504,10 @@ public final class Cluster implements AutoCloseable {
         return injector.member(node);
     }
 
+    TimeKeeper keeper() {
+        return keeper;
+    }
+
     LiveNode running(int node) {
         return member(node).running();
     }

@@ -64,6 +64,10 @@ final class TimeKeeper implements AutoCloseable {
         return clients;
     }
 
+    TimeLag lag() {
+        return lag;
+    }
+
     /// Whether the time has lately been much slower than it should be.
     boolean isLagging() {
         return lag.isNoticeable() && !clock.isPaused();

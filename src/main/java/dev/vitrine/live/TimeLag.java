@@ -18,10 +18,8 @@ final class TimeLag {
     private long waitedBeforeNanos;
     private volatile int slowPeriods;
 
-    /// Called by one thread.
-    ///
     /// @param waitedNanos how long the time has waited since its start
-    void look(long nowNanos, long waitedNanos) {
+    synchronized void look(long nowNanos, long waitedNanos) {
         if (hasBegun) {
             long periodNanos = nowNanos - beganNanos;
             if (periodNanos < PERIOD_NANOS) {
