@@ -1,45 +1,49 @@
 package dev.vitrine.live;
 
 import dev.vitrine.broker.Broker;
+import dev.vitrine.env.Node;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /// Waits for brokers that open the replicas of a large change in several steps.
 final class Backlogs {
-    /// The pause between two questions to a broker.
-    private static final long PAUSE_MS = 10;
-
     private Backlogs() {}
 
-    /// Paused nodes do not count.
+    /// Nodes that are paused, stopping or down do not count.
     ///
     /// @return false when the time is up
     static boolean awaitEmpty(List<LiveNode> nodes, TimeLimit limit) throws InterruptedException {
         for (LiveNode node : nodes) {
-            while (node.state() == NodeStatus.State.RUNNING && mayHaveBacklog(node, limit)) {
-                if (limit.isOver()) {
-                    return false;
-                }
-                Thread.sleep(PAUSE_MS);
+            if (!await(node, each -> each instanceof Broker broker && broker.hasBacklog(), limit)) {
+                return false;
             }
         }
         return true;
     }
 
-    private static boolean mayHaveBacklog(LiveNode node, TimeLimit limit)
+    static boolean await(LiveNode node, Predicate<Node> hasBacklog, TimeLimit limit)
             throws InterruptedException {
-        CompletableFuture<Boolean> answer =
-                node.ask(asked -> asked instanceof Broker broker && broker.hasBacklog());
-        try {
-            return answer.get(limit.waitMs(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException stillInAStep) {
+        if (!isRunning(node)) {
             return true;
-        } catch (ExecutionException isDown) {
-            return false;
         }
+        CompletableFuture<Boolean> done =
+                node.conditions.add(each -> !isRunning(node) || !hasBacklog.test(each));
+        node.wake();
+        try {
+            limit.get(CompletableFuture.anyOf(done, node.ended()));
+            return true;
+        } catch (TimeoutException | ExecutionException e) {
+            return false;
+        } finally {
+            done.cancel(false);
+        }
+    }
+
+    private static boolean isRunning(LiveNode node) {
+        return node.state() == NodeStatus.State.RUNNING;
     }
 }

@@ -58,6 +58,7 @@ final class LiveNode {
     private final Consumer<Event> events;
     private final Thread thread;
     private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
+    final Conditions conditions = new Conditions();
     private final CompletableFuture<Event.Ending> ended = new CompletableFuture<>();
 
     private volatile State state = State.RUNNING;
@@ -385,10 +386,12 @@ final class LiveNode {
     }
 
     private void dutyCycle(Node node) throws IOException {
+        conditions.check(node);
         awaitWork();
         worker.checkIn();
         runCommands(node);
         while (state == State.PAUSED && ending == null) {
+            conditions.check(node);
             worker.leave();
             LockSupport.park(this);
             worker.checkIn();

@@ -37,12 +37,16 @@ public final class TimeLimit {
     /// [Future#get] with such a limit.
     public static <T> T get(Future<T> result, long msMax)
             throws InterruptedException, ExecutionException, TimeoutException {
-        TimeLimit limit = new TimeLimit(Duration.ofMillis(msMax));
+        return new TimeLimit(Duration.ofMillis(msMax)).get(result);
+    }
+
+    /// The same with what is left of this limit.
+    <T> T get(Future<T> result) throws InterruptedException, ExecutionException, TimeoutException {
         while (true) {
             try {
-                return result.get(limit.waitMs(), TimeUnit.MILLISECONDS);
+                return result.get(waitMs(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                if (limit.isOver()) {
+                if (isOver()) {
                     throw e;
                 }
             }
