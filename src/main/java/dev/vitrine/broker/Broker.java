@@ -233,8 +233,8 @@ public final class Broker implements Node {
         }
     }
 
-    /// Stops in three phases: the other brokers take over leaderships, all logs are flushed, and the
-    /// quorum learns that this node resigned.
+    /// Stops in three phases: the other brokers take over leaderships, all logs are flushed, and
+    /// the quorum learns that this node resigned.
     private long stopWhenHandedOver() {
         if (stopped || (role != null && !role.mayStop())) {
             return NEVER;

@@ -47,9 +47,9 @@ final class CoordinatorPartitions {
     /// The partitions that this broker leads, with their leader epochs.
     private final TreeMap<Integer, Integer> leaderEpochs = new TreeMap<>();
 
-    /// The partitions that are not completely loaded. They wait until the high
-    /// watermark has reached the start of the epoch, because before that records of the previous
-    /// leader may still turn out not to be committed.
+    /// The partitions that are not completely loaded. They wait until the high watermark has
+    /// reached the start of the epoch, because before that records of the previous leader may still
+    /// turn out not to be committed.
     private final TreeMap<Integer, Load> loading = new TreeMap<>();
 
     /// @param next the first offset that is not loaded
@@ -173,7 +173,9 @@ final class CoordinatorPartitions {
         coordinator().onTime();
         // The timers may have appended records, whose results can have deadlines too.
         settle();
-        return outcomes.isEmpty() && budget.hasRoom() ? coordinator().nextMs() : env.clock().nowMs();
+        return outcomes.isEmpty() && budget.hasRoom()
+                ? coordinator().nextMs()
+                : env.clock().nowMs();
     }
 
     /// Passes the results of appends to the coordinator, and loads partitions that are ready.

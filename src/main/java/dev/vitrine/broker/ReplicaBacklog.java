@@ -107,7 +107,12 @@ final class ReplicaBacklog {
                     switch (task) {
                         case NONE -> true;
                         case LEAD -> budget.take();
-                        case OPEN -> unchecked.isEmpty() && budget.left() > leads && budget.hasRoom() && budget.take() && replicas.recover(assignment);
+                        case OPEN ->
+                                unchecked.isEmpty()
+                                        && budget.left() > leads
+                                        && budget.hasRoom()
+                                        && budget.take()
+                                        && replicas.recover(assignment);
                     };
             if (task == Task.LEAD) {
                 leads--;

@@ -114,8 +114,8 @@ public final class PartitionLog implements AutoCloseable {
 
     /// Opens the log in a folder, or creates one at offset 0, and recovers it after a crash: checks
     /// every batch, cuts the log at the first invalid one, and rebuilds indexes, epochs and the
-    /// states of the producers that have not expired. [#recovery] has the corrections. A
-    /// [Recovery] does the same in steps.
+    /// states of the producers that have not expired. [#recovery] has the corrections. A [Recovery]
+    /// does the same in steps.
     ///
     /// @param clock the node's
     /// @param random for `segment.jitter.ms`
@@ -411,7 +411,7 @@ public final class PartitionLog implements AutoCloseable {
         for (Retention.Expired each :
                 Retention.decide(segments.all(), config.cleanup(), startOffset, highWatermark)) {
             if (budget.hasRoom()) {
-                budget.countFiles(Segment.FILES);
+                budget.countFiles(Segment.FILES * StepBudget.FILES_PER_RENAME);
                 expired.add(each);
             }
         }

@@ -3,7 +3,8 @@ package dev.vitrine.log;
 /// How much more work on files a broker may do for one purpose in its current step: for changes of
 /// the metadata, to load a coordinator, for retention, or to flush its logs at a shutdown.
 ///
-/// A broker of the simulator stays below all three limits.
+/// The limits are several times what a broker of the simulator usually needs, so that they do not
+/// change its seeds.
 public final class StepBudget {
     /// The most tasks in one step. A task is to open a log, to become its leader, to flush it, or
     /// to delete its folder. To open a log takes about ten operations on files.
@@ -12,8 +13,11 @@ public final class StepBudget {
     /// A step ends when it has read or flushed this much.
     public static final int BYTES_MAX = 4 << 20;
 
-    /// A step ends when it has opened, renamed or deleted this many files of segments.
-    public static final int FILES_MAX = 512;
+    /// A step ends when it has opened or deleted this many files of segments.
+    public static final int FILES_MAX = 1_536;
+
+    /// To rename a file counts as this many files, since it flushes the folder.
+    static final int FILES_PER_RENAME = 3;
 
     private int left = TASKS_MAX;
     private long bytes;

@@ -87,7 +87,7 @@ final class LargeLogsTest extends WithOneNode {
 
     @Test
     void retentionDeletesManySegmentsInSteps() throws Exception {
-        int segments = FILES_MAX / 2;
+        int segments = FILES_MAX / 6;
         restartWith(2, segments, 100, 200);
         runUntil(this::isUnfenced);
         keepNothing();
@@ -100,7 +100,8 @@ final class LargeLogsTest extends WithOneNode {
                     return deletedAtMs.size();
                 };
         assertThat(mostInAStep(deleted, () -> deletedAtMs.size() == 2 * segments))
-                .isEqualTo(Math.ceilDiv(FILES_MAX, 3));
+                .as("segments of three files, whose renames count three times")
+                .isEqualTo(Math.ceilDiv(FILES_MAX, 9));
         assertThat(deletedAtMs.getLast() - deletedAtMs.getFirst())
                 .as("it does not wait for the next check")
                 .isLessThan(100);

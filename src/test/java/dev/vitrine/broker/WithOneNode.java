@@ -61,9 +61,11 @@ abstract class WithOneNode {
                                 9_092,
                                 9_093,
                                 "",
-                                Settings.ofBroker(Map.of("log.retention.check.interval.ms", "5000")),
+                                Settings.ofBroker(
+                                        Map.of("log.retention.check.interval.ms", "5000")),
                                 false),
-                        new Environment(() -> nowMs, new Loopback(), disk, random, () -> hasStopped = true),
+                        new Environment(
+                                () -> nowMs, new Loopback(), disk, random, () -> hasStopped = true),
                         this::hear);
     }
 
@@ -77,7 +79,9 @@ abstract class WithOneNode {
 
     private void hear(Event event) {
         events.add(event);
-        if (event instanceof Event.BrokerFencingChanged change && !change.fenced() && change.brokerEpoch() > epochBeforeRestart) {
+        if (event instanceof Event.BrokerFencingChanged change
+                && !change.fenced()
+                && change.brokerEpoch() > epochBeforeRestart) {
             epoch = change.brokerEpoch();
             replicasWhenUnfenced.add(replicas());
         }
@@ -96,7 +100,8 @@ abstract class WithOneNode {
 
     void delete() {
         ask(
-                ApiKeys.DELETE_TOPICS, 5,
+                ApiKeys.DELETE_TOPICS,
+                5,
                 new DeleteTopicsRequestData()
                         .setTopicNames(List.of("orders"))
                         .setTimeoutMs(60_000));

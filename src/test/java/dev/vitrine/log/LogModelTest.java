@@ -227,7 +227,8 @@ final class LogModelTest {
     /// Old segments go, but none that reaches over the high watermark.
     private void retain() {
         long highWatermark = start + (long) (random.nextDouble() * (end() - start + 1));
-        for (PartitionLog.Deleted deleted : log.retain(highWatermark, new DeletedFiles(storage), new StepBudget())) {
+        for (PartitionLog.Deleted deleted :
+                log.retain(highWatermark, new DeletedFiles(storage), new StepBudget())) {
             assertThat(deleted.endOffset()).isLessThanOrEqualTo(highWatermark);
             for (Entry entry : model) {
                 if (entry.last < deleted.endOffset() && batch(entry).hasProducerId()) {
