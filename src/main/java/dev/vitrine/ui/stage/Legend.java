@@ -8,6 +8,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.LogMark;
 import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
@@ -55,7 +56,7 @@ record Legend(DrawingBuilder drawing, Palette palette, Box box) {
         double x = draw(fitting, last + 2, CELL_HEIGHT);
         double y = box.centreY();
         double lineX = Math.round(x) + 1;
-        drawing.add(new Shape.Line(lineX, y - 8, lineX, y + 8, WATERMARK, Tint.of(Ink.WATERMARK)));
+        drawing.add(LogMark.HIGH_WATERMARK.line(lineX, y - 8, y + 8));
         text(x + WATERMARK + TEXT_GAP, y, say(WATERMARK_WORDS));
     }
 

@@ -3,7 +3,6 @@ package dev.vitrine.ui.view.logs;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -41,17 +40,6 @@ record ReplicaComparison(
             long divergesFrom) {
         long end() {
             return log == null ? 0 : log.logEndOffset();
-        }
-
-        /// One past the last offset that has a cell or a ghost.
-        long shownEnd() {
-            long end = end();
-            if (log != null) {
-                for (Ghost ghost : log.ghosts()) {
-                    end = Math.max(end, ghost.range().to());
-                }
-            }
-            return end;
         }
 
         ReplicaRole role() {
@@ -134,7 +122,11 @@ record ReplicaComparison(
 
     /// One past the last offset that has something to show.
     long end() {
-        return rows.stream().mapToLong(Row::shownEnd).max().orElse(0);
+        return rows.stream()
+                .map(row -> logRow(row, null))
+                .mapToLong(row -> row == null ? 0 : row.end())
+                .max()
+                .orElse(0);
     }
 
     @Nullable Row row(int node) {
