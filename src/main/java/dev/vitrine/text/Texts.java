@@ -15,9 +15,8 @@ import java.util.function.UnaryOperator;
 /// say("%s {record|records}", count);
 /// ```
 ///
-/// The file `phrases.json` of a language maps each English text to its translation. A translation
-/// can name its placeholders in another order: `%2$s %1$s`. `TextsTest` lists texts that [#say]
-/// does not get and those that have no translation.
+/// [Language] describes the templates. `TextsTest` lists texts that [#say] does not get, those that
+/// have no German translation, and parts of sentences.
 public final class Texts {
     private static volatile Language language = Language.ENGLISH;
 

@@ -150,9 +150,7 @@ public final class Lessons {
         Language text = Language.ENGLISH;
         try {
             text = library.phrases();
-
         } catch (LessonFileException e) {
-
             notifications.error(String.valueOf(e.getMessage()));
         }
         UnaryOperator<String> change = Texts.use(text);

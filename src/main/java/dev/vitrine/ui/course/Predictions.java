@@ -51,7 +51,11 @@ final class Predictions {
     }
 
     private static Missed missed(AnswerResult result, String lesson) {
-        return new Missed(result.question().text(), given(result), result.text(), lesson);
+        String right =
+                result.question() instanceof Question.OfBroker
+                        ? say("broker %s", result.right())
+                        : result.text();
+        return new Missed(result.question().text(), given(result), right, lesson);
     }
 
     private static boolean isRight(AnswerResult result) {

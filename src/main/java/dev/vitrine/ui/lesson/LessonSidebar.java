@@ -115,6 +115,8 @@ public final class LessonSidebar extends VBox {
     }
 
     private void arrange() {
+        restart.setAccessibleText(say("Restart the lesson"));
+        restart.getTooltip().setText(restart.getAccessibleText());
         Phase phase = model.phaseProperty().get();
         Lesson lesson = model.lessonProperty().get();
         heading.setAccessibleText(phase == Phase.IDLE ? say("Lessons") : say("Lesson"));

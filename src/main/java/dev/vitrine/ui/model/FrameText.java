@@ -129,6 +129,11 @@ public final class FrameText {
         return end(frame.to(), frame);
     }
 
+    /// Who sent a request: a client by its name, or else a node.
+    public static String sender(String client, int node) {
+        return node == Event.OUTSIDE ? client : say("broker %s", node);
+    }
+
     private static String end(int end, Held frame) {
         if (end != Event.OUTSIDE) {
             return say("broker %s", end);

@@ -112,7 +112,11 @@ record Inspector(
                 List.of(
                         Table.of(
                                 say("partitions"),
-                                List.of(say("partition"), say("leader"), "in-sync", "#HW"),
+                                List.of(
+                                        say("partition"),
+                                        say("leader"),
+                                        say("in-sync"),
+                                        "#" + say("HW")),
                                 rows)));
     }
 

@@ -114,7 +114,7 @@ record NodeInspector(Snapshot snapshot, long nowMs) {
                                         List.of(
                                                 say("partition"),
                                                 say("role"),
-                                                "#HW",
+                                                "#" + say("HW"),
                                                 "#" + say("log end")),
                                         rows));
         return inspection(node, details, tables);

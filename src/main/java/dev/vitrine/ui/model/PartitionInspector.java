@@ -106,7 +106,7 @@ record PartitionInspector(
             }
         }
         return new Detail(
-                "In-sync",
+                say("In-sync"),
                 view.isr().isEmpty() ? say("none") : Inspector.joined(view.isr()),
                 String.join(", ", missing),
                 Severity.BAD);

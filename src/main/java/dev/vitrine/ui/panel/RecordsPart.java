@@ -55,7 +55,7 @@ final class RecordsPart extends VBox {
     RecordsPart(Function<TopicPartition, CompletableFuture<List<RecordRow>>> reader) {
         this.reader = reader;
         rest.setOnFinished(event -> readNews());
-        again = new Button(say("Read again"));
+        again = new Button();
         again.setGraphic(PanelIcon.REFRESH.node());
         again.getStyleClass().add(PanelStyles.QUIET);
         again.setId("read-again");
@@ -97,6 +97,7 @@ final class RecordsPart extends VBox {
     }
 
     private void read() {
+        again.setText(say("Read again"));
         TopicPartition id = shown;
         if (id == null) {
             return;
@@ -134,7 +135,7 @@ final class RecordsPart extends VBox {
             table.show(
                     Table.of(
                             say("newest records"),
-                            List.of("#" + say("offset"), "#ep", say("key"), say("value")),
+                            List.of("#" + say("offset"), "#" + say("ep"), say("key"), say("value")),
                             rows.stream().map(this::cells).toList()));
             getChildren().setAll(table, again);
         }

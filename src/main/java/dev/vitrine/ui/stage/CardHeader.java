@@ -335,8 +335,8 @@ final class CardHeader {
     private void controller(double faulty, double more) {
         Tint fill = Tint.of(Ink.CONTROLLER);
         String text =
-                hasRoom(width("CONTROLLER") + faulty + more)
-                        ? "CONTROLLER"
+                hasRoom(width(say("CONTROLLER")) + faulty + more)
+                        ? say("CONTROLLER")
                         : hasRoom(width(CTRL) + faulty) ? CTRL : "C";
         String state = say("epoch %s", content.snapshot().controller().epoch());
         if (hasRoom(width(text))) {

@@ -21,7 +21,6 @@ import dev.vitrine.workload.RecordFate;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Locale;
 
 /// Underlines the records that groups have read: once for each group, and twice for a record that
 /// came twice. A record that all groups passed without reading has a dashed line.
@@ -90,7 +89,12 @@ final class ReadLines {
                 new DrawnElement(
                         row.id("read") + "-" + offset,
                         DrawnElement.Role.READING,
-                        reading.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        say(
+                                switch (reading) {
+                                    case READ -> "read";
+                                    case READ_TWICE -> "read twice";
+                                    case SKIPPED -> "skipped";
+                                }),
                         reading.name(),
                         tip(reading, whose),
                         new Box(cell.x(), y, cell.width(), lines * PITCH),

@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.model.FrameText;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -135,7 +136,11 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
                         DrawnElement.Role.MESSAGE,
                         message.api(),
                         message.outcome().name(),
-                        say("%s from %s to broker %s", message.api(), message.from(), message.to())
+                        say(
+                                        "%s from %s to broker %s",
+                                        message.api(),
+                                        FrameText.sender(message.from(), message.fromNode()),
+                                        message.to())
                                 + (message.subject().isEmpty() ? "" : "\n" + message.subject())
                                 + "\n"
                                 + outcome,

@@ -45,7 +45,7 @@ record StaleBadge(String client, boolean over, String text, String tip) {
                         .toList();
         return lately.isEmpty()
                 ? null
-                : new StaleBadge(client, true, "updated", tip(lately, nowMs));
+                : new StaleBadge(client, true, say("updated"), tip(lately, nowMs));
     }
 
     private static String tip(List<Stale> stale, long nowMs) {

@@ -93,7 +93,7 @@ final class MetricCells {
                         : "\n"
                                 + say(
                                         "Last changed by: %s, %s ago. Click to see why.",
-                                        cause.text(),
+                                        cause.message(),
                                         NumberFormats.duration(
                                                 canvas.input.nowMs() - cause.atMs())));
     }

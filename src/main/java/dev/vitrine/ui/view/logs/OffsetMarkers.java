@@ -144,9 +144,9 @@ final class OffsetMarkers {
 
     private String name(LogMark mark, boolean isAtHighWatermark) {
         return switch (mark) {
-            case HIGH_WATERMARK -> brief ? "HW" : say("high watermark");
+            case HIGH_WATERMARK -> brief ? say("HW") : say("high watermark");
             case LAST_STABLE_OFFSET ->
-                    brief || isAtHighWatermark ? "LSO" : say("last stable offset (LSO)");
+                    brief || isAtHighWatermark ? say("LSO") : say("last stable offset (LSO)");
             case LOG_END -> say("log end");
             case LOG_START -> say("log start");
         };

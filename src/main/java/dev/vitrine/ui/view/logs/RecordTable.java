@@ -113,7 +113,7 @@ record RecordTable(
     private void head(Columns columns, double y) {
         double centre = y + HEAD / 2 - 2;
         title(columns.x, centre, say("offset"));
-        title(columns.epochX(), centre, "ep");
+        title(columns.epochX(), centre, say("ep"));
         title(columns.timeX(), centre, say("time"));
         title(columns.keyX(), centre, say("key"));
         title(columns.valueX(), centre, say("value"));

@@ -16,6 +16,7 @@ import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.FrameText;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.TimeAxis;
@@ -141,7 +142,7 @@ final class TimelineDrawing {
     }
 
     private String follows() {
-        return viewState.follows() ? "FOLLOWING" : say("FIXED TIME");
+        return viewState.follows() ? say("FOLLOWING") : say("FIXED TIME");
     }
 
     private void now() {
@@ -196,7 +197,7 @@ final class TimelineDrawing {
                     case BAD -> Ink.DANGER;
                 };
         drawing.add(new Shape.Dot(x, y, 3.5, Tint.of(ink), GROUND, 5));
-        String words = lines.size() == 1 ? worst.text() : lines.size() + "× " + worst.text();
+        String words = (lines.size() == 1 ? "" : lines.size() + "× ") + say(worst.message());
         Ink text = worst.severity() == Severity.BAD ? Ink.DANGER_TEXT : Ink.MUTED;
         boolean written =
                 labels.write(x + 7, y - TimelineLifelines.LABEL_RISE, words, TextStyle.SMALL, text);
@@ -281,7 +282,7 @@ final class TimelineDrawing {
                         "%s × %s from %s to broker %s without any change, %s to %s",
                         run.count(),
                         run.api(),
-                        run.from(),
+                        FrameText.sender(run.from(), run.fromNode()),
                         run.to(),
                         axis.exactTime(run.fromMs()),
                         axis.exactTime(run.toMs())),

@@ -107,7 +107,9 @@ public final class WireDrawing {
     }
 
     private static String from(Message message) {
-        return message.from().isEmpty() ? say("a client without a name") : message.from();
+        return message.from().isEmpty()
+                ? say("a client without a name")
+                : FrameText.sender(message.from(), message.fromNode());
     }
 
     private static String outcome(Message message) {
