@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Marks below a leader's log where each group reads next, what it has committed, and the last
 /// stable offset while a transaction is open.
@@ -70,14 +72,18 @@ final class ReaderMarks {
     /// comes.
     static int lines(StageContent content) {
         int epochs = content.options().coloursEpochs() ? 1 : 0;
+        Map<TopicPartition, Integer> readers = new HashMap<>();
+        for (GroupView group : content.groups()) {
+            group.lags().stream()
+                    .map(Lag::id)
+                    .distinct()
+                    .forEach(id -> readers.merge(id, 1, Integer::sum));
+        }
         int lines = 1;
         for (PartitionView partition : content.partitions()) {
-            long groups =
-                    content.groups().stream()
-                            .filter(group -> lag(group, partition.id()) != null)
-                            .count();
+            int groups = readers.getOrDefault(partition.id(), 0);
             int held = isHeldBack(partition.log(partition.leader())) ? 1 : 0;
-            lines = Math.max(lines, epochs + held + (int) Math.min(groups, LINES_MAX));
+            lines = Math.max(lines, epochs + held + Math.min(groups, LINES_MAX));
         }
         return lines;
     }
