@@ -1,6 +1,6 @@
 package dev.vitrine.ui;
 
-import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.text.Texts.english;
 
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -84,13 +84,13 @@ final class Panels {
         folds.put(
                 Side.LEFT,
                 new CollapsiblePane(
-                        Side.LEFT, say("Hide the lesson"), say("Show the lesson"), lesson));
+                        Side.LEFT, english("Hide the lesson"), english("Show the lesson"), lesson));
         folds.put(
                 Side.RIGHT,
                 new CollapsiblePane(
                         Side.RIGHT,
-                        say("Hide the inspector"),
-                        say("Show the inspector"),
+                        english("Hide the inspector"),
+                        english("Show the inspector"),
                         inspector));
         folds.put(Side.BOTTOM, tabs.fold());
         appearance.onChange(this::applyStyle);

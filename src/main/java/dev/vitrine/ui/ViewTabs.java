@@ -1,6 +1,6 @@
 package dev.vitrine.ui;
 
-import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.text.Texts.english;
 
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.RecordHighlight;
@@ -52,8 +52,8 @@ final class ViewTabs {
         fold =
                 new CollapsiblePane(
                         Side.BOTTOM,
-                        say("Hide events and views"),
-                        say("Show events and views"),
+                        english("Hide events and views"),
+                        english("Show events and views"),
                         drawer);
     }
 

@@ -14,7 +14,6 @@ import dev.vitrine.ui.action.TimeActions;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
-import dev.vitrine.ui.common.LanguageChange;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -55,7 +54,6 @@ import javafx.scene.Scene;
 import javafx.stage.Stage;
 
 import java.time.ZoneId;
-import java.util.function.UnaryOperator;
 
 /// The main window. Creates all parts and connects them; no part knows it. Tests read the fields
 /// that are not private. All methods are for the JavaFX thread.
@@ -227,7 +225,7 @@ public final class VitrineWindow implements AutoCloseable {
             layout.applyTheme(style);
             glossary.applyTheme(style.theme(), style.factor());
         });
-        lessons.onLanguage(this::renewTexts);
+        lesson.languageProperty().addListener((of, before, now) -> renewTexts());
     }
 
     private void connectTopBar() {
@@ -275,17 +273,14 @@ public final class VitrineWindow implements AutoCloseable {
         new Keys(scene, runKeys, windowKeys, lessonKeys).install();
     }
 
-    /// Shows all texts in another language.
-    ///
-    /// @param renewed from [dev.vitrine.text.Texts#use]
-    private void renewTexts(UnaryOperator<String> renewed) {
+    /// Shows the texts about the run in another language.
+    private void renewTexts() {
         view.model().renew();
         bar.renew();
         timeBar.renew();
         films.bar().renew();
         panels.zoom().show();
         view.show(view.model().snapshot(), view.model().nowMs());
-        new LanguageChange(renewed).apply(regions.root());
     }
 
     // Two parts need another one that is created after them.

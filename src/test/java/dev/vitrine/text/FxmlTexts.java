@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /// The texts in the window's FXML files.
 ///
-/// @param translatable the texts that begin with `%`, without it, and the name of their first file
-/// @param bare the texts with letters that do not
+/// @param translatable the texts that are translated, and the name of their first file
+/// @param bare the texts with letters that are not
 record FxmlTexts(Map<String, String> translatable, List<String> bare) {
     private static final Path FOLDER = Path.of("src/main/resources/dev/vitrine/ui");
     private static final Pattern ATTRIBUTE = Pattern.compile("([\\w.]+)=\"([^\"]*)\"");
@@ -35,8 +35,8 @@ record FxmlTexts(Map<String, String> translatable, List<String> bare) {
         for (Matcher attribute = ATTRIBUTE.matcher(content); attribute.find(); ) {
             String name = attribute.group(1);
             String value = attribute.group(2).replace("&#10;", "\n");
-            if (value.startsWith("%")) {
-                translatable.putIfAbsent(value.substring(1), file);
+            if (name.startsWith("LiveText.") || name.equals("AddForm.label")) {
+                translatable.putIfAbsent(value, file);
             } else if (SHOWN.matcher(name).matches()
                     && !name.equals("wrapText")
                     && WORD.matcher(value).lookingAt()

@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 final class TextsTest {
@@ -79,7 +78,7 @@ final class TextsTest {
 
     @Test
     void everyTextInFxmlCanBeTranslated() throws IOException {
-        assertThat(FxmlTexts.read().bare()).as("texts without %%").containsOnly("Vitrine", "API");
+        assertThat(FxmlTexts.read().bare()).as("texts without LiveText").containsOnly("Vitrine");
     }
 
     /// The English texts, each with the class or file that has it.
@@ -207,20 +206,6 @@ final class TextsTest {
         Message both = Message.join(", ", List.of(Message.plain("%s"), Message.plain("100 %")));
 
         assertThat(Message.of("%s and %s", both, "%1$s")).hasToString("%s, 100 % and %1$s");
-    }
-
-    @Test
-    void shownTextsChangeTheirLanguageButNamesDoNot() {
-        UnaryOperator<String> german =
-                Texts.use(Language.of("de", Map.of("orders", "Bestellungen")));
-        String shown = Texts.say("orders");
-
-        UnaryOperator<String> english = Texts.use(Language.ENGLISH);
-
-        assertThat(shown).isEqualTo("Bestellungen");
-        assertThat(english.apply(shown)).isEqualTo("orders");
-        assertThat(english.apply("Bestellungen")).isEqualTo("Bestellungen");
-        assertThat(german.apply("orders")).isEqualTo("orders");
     }
 
     private static Map<String, String> read(Path file) throws IOException {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.text.Language;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.model.Forms;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,10 @@ final class LanguageTest {
 
         assertThat(german).contains("Netzwerkfehler …", "Was geschah");
         assertThat(difference(german, germanFromTheStart)).isEmpty();
+        Language de = LessonLibrary.shipped("de").phrases();
+        assertThat(german.stream().filter(text -> !de.say(text).equals(text)).distinct())
+                .as("texts that stayed English, except Kafka's names of protocols")
+                .isSubsetOf(Forms.PROTOCOLS);
         assertThat(difference(again, english)).isEmpty();
     }
 

@@ -21,6 +21,7 @@ import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Welcome;
+import dev.vitrine.ui.theme.LiveText;
 
 import javafx.application.Platform;
 import javafx.beans.property.ObjectProperty;
@@ -38,8 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The lessons in the window: the list, their language, the user's progress, and the current
@@ -58,7 +57,6 @@ public final class Lessons {
     private LessonLibrary library;
     private Runnable started = () -> {};
     private Runnable left = () -> {};
-    private Consumer<UnaryOperator<String>> renewed = text -> {};
 
     /// The current lesson; null in free play.
     private @Nullable Path playing;
@@ -131,11 +129,6 @@ public final class Lessons {
         return library;
     }
 
-    /// @param renewed receives what [Texts#use] returns when the language of the window changes
-    public void onLanguage(Consumer<UnaryOperator<String>> renewed) {
-        this.renewed = renewed;
-    }
-
     /// Changes the language of the window and of the lessons that start from now on.
     public void setLanguage(String language) {
         library = library.in(language);
@@ -153,9 +146,9 @@ public final class Lessons {
         } catch (LessonFileException e) {
             notifications.error(String.valueOf(e.getMessage()));
         }
-        UnaryOperator<String> change = Texts.use(text);
+        Texts.use(text);
         model.languageProperty().set(text);
-        renewed.accept(change);
+        LiveText.renewAll();
         readGlossary();
     }
 

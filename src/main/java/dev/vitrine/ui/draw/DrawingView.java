@@ -4,6 +4,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingSource.Gesture;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.ObjectProperty;
@@ -88,6 +89,12 @@ public final class DrawingView extends Region {
         setAccessibleText(source.describe(snapshot));
         tooltip.setShowDelay(Duration.millis(TIP_DELAY_MS));
         selection.subscribe(this::redraw);
+        LiveText.onChange(
+                this,
+                () -> {
+                    setAccessibleText(this.source.describe(snapshot));
+                    redraw();
+                });
         focusedProperty().subscribe(this::redraw);
         setOnMouseMoved(this::hover);
         setOnMouseExited(event -> hoverOver(null));

@@ -1,6 +1,8 @@
 package dev.vitrine.ui.lecture;
 
-import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.text.Texts.english;
+
+import dev.vitrine.ui.theme.LiveText;
 
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.geometry.Insets;
@@ -22,7 +24,8 @@ final class LectureCover extends StackPane {
         darkness.getStyleClass().add("v-darkness");
         darkness.setVisible(false);
         darkness.setOnMouseClicked(event -> setDark(false));
-        Label sign = new Label(say("The cluster stands still"));
+        Label sign = new Label();
+        LiveText.setText(sign, english("The cluster stands still"));
         sign.setId("frozen");
         sign.getStyleClass().add("v-frozen");
         sign.setMouseTransparent(true);

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.lesson;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
@@ -71,7 +72,7 @@ public final class LessonSidebar extends VBox {
         setMaxWidth(WIDTH);
         restart =
                 PanelParts.iconButton(
-                        PanelIcon.REFRESH, say("Restart the lesson"), () -> actions.goTo(1, 1));
+                        PanelIcon.REFRESH, english("Restart the lesson"), () -> actions.goTo(1, 1));
         restart.setId("restart-lesson");
         leave.setId("leave-lesson");
         leave.setMinWidth(USE_PREF_SIZE);
@@ -115,7 +116,6 @@ public final class LessonSidebar extends VBox {
     }
 
     private void arrange() {
-        restart.setAccessibleText(say("Restart the lesson"));
         restart.getTooltip().setText(restart.getAccessibleText());
         Phase phase = model.phaseProperty().get();
         Lesson lesson = model.lessonProperty().get();

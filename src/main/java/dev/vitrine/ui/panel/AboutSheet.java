@@ -24,24 +24,17 @@ public final class AboutSheet extends VBox {
     public AboutSheet() {
         Fxml.load("about-sheet.fxml", this);
         BuildInfo build = BuildInfo.current();
-        PanelParts.live(
-                versions,
-                () ->
-                        say(
-                                "Vitrine %s · Kafka protocol %s · Java %s · JavaFX %s",
-                                build.text(),
-                                Limits.KAFKA_VERSION,
-                                System.getProperty("java.version"),
-                                System.getProperty("javafx.version")));
+        versions.setText(
+                say(
+                        "Vitrine %s · Kafka protocol %s · Java %s · JavaFX %s",
+                        build.text(),
+                        Limits.KAFKA_VERSION,
+                        System.getProperty("java.version"),
+                        System.getProperty("javafx.version")));
         for (Limits.Limit limit : Limits.all()) {
             Label amount = PanelParts.label(NumberFormats.grouped(limit.most()), Styles.MONO);
             Label of =
-                    PanelParts.live(
-                            new Label(),
-                            () ->
-                                    say(Message.of(limit.of()))
-                                            + "; "
-                                            + say(Message.of(limit.beyond())));
+                    new Label(say(Message.of(limit.of())) + "; " + say(Message.of(limit.beyond())));
             of.setWrapText(true);
             table.addRow(table.getRowCount(), amount, of);
         }

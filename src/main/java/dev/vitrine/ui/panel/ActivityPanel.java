@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.ActivityLines;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.fxml.FXML;
@@ -50,6 +51,7 @@ public final class ActivityPanel extends BorderPane {
         story.textProperty().bind(filter.textProperty());
         story.troubleOnlyProperty().bind(trouble.selectedProperty());
         list.setItems(story.shown());
+        LiveText.onChange(list, list::refresh);
         list.setOnMouseClicked(this::clicked);
         list.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         list.setCellFactory(view -> new Line(story));

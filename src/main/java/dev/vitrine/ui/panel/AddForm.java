@@ -1,5 +1,7 @@
 package dev.vitrine.ui.panel;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.animation.PauseTransition;
@@ -59,8 +61,8 @@ public class AddForm extends VBox {
         return controls;
     }
 
-    public static void setLabel(Region field, String label) {
-        field.getProperties().put(LABEL, label);
+    public static void setLabel(Region field, String english) {
+        field.getProperties().put(LABEL, say(english));
     }
 
     /// Puts the fields of [#getControls] in rows, and its buttons below them.

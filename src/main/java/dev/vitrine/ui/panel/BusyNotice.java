@@ -1,6 +1,8 @@
 package dev.vitrine.ui.panel;
 
-import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.text.Texts.english;
+
+import dev.vitrine.ui.theme.LiveText;
 
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -11,7 +13,7 @@ import javafx.scene.layout.StackPane;
 /// it.
 public final class BusyNotice extends Label {
     public BusyNotice() {
-        super(say("Your computer is busy, so the cluster runs slower."));
+        LiveText.setText(this, english("Your computer is busy, so the cluster runs slower."));
         setId("busy-notice");
         getStyleClass().addAll("v-chip", "v-warning");
         setMouseTransparent(true);

@@ -11,11 +11,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-import java.util.List;
 import java.util.Locale;
 
 /// A panel at a side of the window that can be hidden. Then only a narrow strip is left.
-public final class CollapsiblePane extends StackPane implements HiddenParts {
+public final class CollapsiblePane extends StackPane {
     /// Aligns the button with a panel's heading, and with the drawer's tabs.
     private static final Insets BESIDE_HEADING = new Insets(14, 8, 0, 0);
 
@@ -27,8 +26,8 @@ public final class CollapsiblePane extends StackPane implements HiddenParts {
     private final Region panel;
 
     /// @param side of the window
-    /// @param hide the text of the button that hides the panel
-    /// @param show the text of the button that shows it again
+    /// @param hide the English text of the button that hides the panel
+    /// @param show the English text of the button that shows it again
     public CollapsiblePane(Side side, String hide, String show, Region panel) {
         this.panel = panel;
         getStyleClass().add(PanelStyles.FOLD);
@@ -64,11 +63,6 @@ public final class CollapsiblePane extends StackPane implements HiddenParts {
 
     private void arrange() {
         getChildren().setAll(open.get() ? content : strip);
-    }
-
-    @Override
-    public List<Node> hiddenParts() {
-        return List.of(content, strip);
     }
 
     public BooleanProperty openProperty() {

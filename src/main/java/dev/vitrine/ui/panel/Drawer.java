@@ -8,6 +8,7 @@ import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
 
@@ -25,17 +26,17 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Supplier;
 
 /// The part below the stage: the events as text and the views, one tab each. Its upper edge can be
 /// dragged.
 @SuppressWarnings("NullAway.Init")
-public final class Drawer extends BorderPane implements HiddenParts {
+public final class Drawer extends BorderPane {
     /// The tab with the events as text.
     public static final String STORY = "story";
 
@@ -94,10 +95,15 @@ public final class Drawer extends BorderPane implements HiddenParts {
         model.marksProperty().subscribe(view::setMarks);
         ToggleGroup group = new ToggleGroup();
         tabRow.getChildren()
-                .add(tab(group, STORY, say("What happened"), say("All events as text")));
+                .add(
+                        tab(
+                                group,
+                                STORY,
+                                () -> say("What happened"),
+                                () -> say("All events as text")));
         for (View tabView : views) {
             this.views.put(tabView.id(), tabView);
-            tabRow.getChildren().add(tab(group, tabView.id(), tabView.title(), tabView.purpose()));
+            tabRow.getChildren().add(tab(group, tabView.id(), tabView::title, tabView::purpose));
             tabView.onChange(view::redraw);
         }
         for (HBox place : List.of(besideTabs, belowTabs)) {
@@ -129,11 +135,14 @@ public final class Drawer extends BorderPane implements HiddenParts {
         open(STORY);
     }
 
-    private ToggleButton tab(ToggleGroup group, String id, String title, String purpose) {
-        ToggleButton tab = new ToggleButton(title);
+    private ToggleButton tab(
+            ToggleGroup group, String id, Supplier<String> title, Supplier<String> purpose) {
+        ToggleButton tab = new ToggleButton();
+        LiveText.keep(tab.textProperty(), title);
         tab.setId("tab-" + id);
         tab.getStyleClass().add("v-tab");
-        Tooltip tip = new Tooltip(purpose);
+        Tooltip tip = new Tooltip();
+        LiveText.keep(tip.textProperty(), purpose);
         tab.setTooltip(tip);
         tab.accessibleTextProperty()
                 .bind(Bindings.concat(tab.textProperty(), ". ", tip.textProperty()));
@@ -148,14 +157,6 @@ public final class Drawer extends BorderPane implements HiddenParts {
         if (tool instanceof Region region && region.getMinWidth() == Region.USE_COMPUTED_SIZE) {
             region.setMinWidth(Region.USE_PREF_SIZE);
         }
-    }
-
-    @Override
-    public List<Node> hiddenParts() {
-        List<Node> parts = new ArrayList<>(story.tools());
-        views.values().forEach(each -> parts.addAll(each.tools()));
-        parts.add(story);
-        return parts;
     }
 
     /// The open tab: [#STORY] or a view's id.

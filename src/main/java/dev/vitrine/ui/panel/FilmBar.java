@@ -25,7 +25,7 @@ import java.util.function.Function;
 
 /// Chooses the span of the run that is exported as pictures, and shows the progress.
 @SuppressWarnings("NullAway.Init")
-public final class FilmBar extends ResponsiveRow implements HiddenParts {
+public final class FilmBar extends ResponsiveRow {
     private static final long LATELY_MS = 10_000;
 
     private static final List<Integer> PER_SECOND = List.of(1, 2, 5, 10, 20);
@@ -166,11 +166,6 @@ public final class FilmBar extends ResponsiveRow implements HiddenParts {
         count.getStyleClass().setAll("label", tooMany ? "v-tone-bad" : Styles.MUTED);
         time.markSpan(fromMs, toMs);
         fit();
-    }
-
-    @Override
-    public List<Node> hiddenParts() {
-        return form;
     }
 
     /// Shows all texts with values again, in another language.

@@ -1,26 +1,20 @@
 package dev.vitrine.ui.panel;
 
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Control;
 import javafx.scene.control.Label;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 import java.util.Locale;
-import java.util.function.Supplier;
 
-/// Controls that several panels use. The setters are for FXML: `PanelParts.tip="%Close"`.
+/// Controls that several panels use. The setters are for FXML: `PanelParts.icon="CLOSE"`.
 public final class PanelParts {
-    /// The property of a control that gives its text.
-    public static final String LIVE = "vitrine-text";
-
     private PanelParts() {}
 
     /// Inter has no small capitals, so headings use capital letters with extra space.
@@ -40,20 +34,6 @@ public final class PanelParts {
         heading.textProperty()
                 .bind(heading.accessibleTextProperty().orElse("").map(PanelParts::capitals));
         heading.getStyleClass().add(Styles.HEADING);
-    }
-
-    public static void setTip(Node node, String text) {
-        if (node instanceof Control control) {
-            control.setTooltip(new Tooltip(text));
-        } else {
-            Tooltip.install(node, new Tooltip(text));
-        }
-    }
-
-    /// One text for the tooltip and for screen readers.
-    public static void setAccessibleTip(Node node, String text) {
-        setTip(node, text);
-        node.setAccessibleText(text);
     }
 
     /// @param name of a [PanelIcon]
@@ -109,20 +89,13 @@ public final class PanelParts {
         return row;
     }
 
-    /// Sets a text with values. A change of the language sets it again.
-    static <T extends Labeled> T live(T labeled, Supplier<String> text) {
-        labeled.setText(text.get());
-        labeled.getProperties().put(LIVE, text);
-        return labeled;
-    }
-
     /// A button with only an icon.
     ///
-    /// @param text what it does, for the tooltip and screen readers
-    public static Button iconButton(PanelIcon icon, String text, Runnable action) {
+    /// @param english what it does, for the tooltip and screen readers
+    public static Button iconButton(PanelIcon icon, String english, Runnable action) {
         Button button = new Button();
         setIcon(button, icon.name());
-        setAccessibleTip(button, text);
+        LiveText.setAccessibleTip(button, english);
         button.setOnAction(event -> action.run());
         return button;
     }

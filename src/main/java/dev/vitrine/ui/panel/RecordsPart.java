@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.Inspection.Table;
 import dev.vitrine.ui.model.TransactionPart;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.animation.Animation;
@@ -63,6 +64,12 @@ final class RecordsPart extends VBox {
         state.getStyleClass().add(Styles.MUTED);
         state.setWrapText(true);
         setSpacing(8);
+        LiveText.onChange(
+                this,
+                () -> {
+                    getChildren().clear();
+                    read();
+                });
     }
 
     void show(@Nullable PartitionView view) {

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.theme.LiveText;
 
 import javafx.scene.Node;
 import javafx.scene.control.Slider;
@@ -48,7 +49,7 @@ public final class RunSlider extends Region {
     }
 
     private final Slider slider = new Slider(0, 1, 1);
-    private final Tooltip tip = new Tooltip(say(WORDS));
+    private final Tooltip tip = new Tooltip();
     private final List<Region> signs = new ArrayList<>();
     private List<Mark> marks = List.of();
     private final List<Region> bars = new ArrayList<>();
@@ -58,6 +59,7 @@ public final class RunSlider extends Region {
 
     public RunSlider() {
         slider.setTooltip(tip);
+        LiveText.keep(tip.textProperty(), () -> say(WORDS));
         getChildren().add(slider);
     }
 

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.panel;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.Subject;
@@ -188,7 +189,7 @@ final class SettingsPart extends VBox {
             Button back =
                     PanelParts.iconButton(
                             PanelIcon.REFRESH,
-                            say("Reset to the default"),
+                            english("Reset to the default"),
                             () -> change(setting, null));
             back.setId("reset-" + setting.name().replace('.', '-'));
             back.getStyleClass().add(PanelStyles.QUIET);

@@ -6,6 +6,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.fault.TimeCommand.Goal;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.LiveText;
 
 import javafx.fxml.FXML;
 import javafx.geometry.Bounds;
@@ -222,7 +223,8 @@ public final class TimeBar extends HBox {
 
     private void goals() {
         for (Goal goal : Goal.values()) {
-            MenuItem item = new MenuItem(text(goal));
+            MenuItem item = new MenuItem();
+            LiveText.keep(item.textProperty(), () -> text(goal));
             item.setId("time-to-" + goal.name().toLowerCase(Locale.ROOT));
             item.setOnAction(event -> actions.runTo(goal));
             goals.getItems().add(item);
@@ -253,7 +255,7 @@ public final class TimeBar extends HBox {
 
     private void slider() {
         slider.setId("time-slider");
-        slider.setAccessibleText(say("The moment that is shown"));
+        LiveText.setAccessibleText(slider, english("The moment that is shown"));
         slider.setMinWidth(0);
         slider.valueProperty()
                 .subscribe((before, now) -> {

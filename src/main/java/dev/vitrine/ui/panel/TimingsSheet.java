@@ -25,9 +25,7 @@ public final class TimingsSheet extends VBox {
     public TimingsSheet(Consumer<TimingPreset> start) {
         Fxml.load("timings-sheet.fxml", this);
         for (TimingPreset each : TimingPreset.values()) {
-            Button begin =
-                    PanelParts.live(
-                            new Button(), () -> say("New cluster with %s timings", each.word()));
+            Button begin = new Button(say("New cluster with %s timings", each.word()));
             begin.setId("timings-" + each.word());
             begin.setOnAction(event -> start.accept(each));
             buttons.getChildren().add(begin);

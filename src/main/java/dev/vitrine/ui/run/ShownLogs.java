@@ -1,5 +1,7 @@
 package dev.vitrine.ui.run;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordedRun;
@@ -40,7 +42,7 @@ public record ShownLogs(
         RunData data = shown.get().orElse(null);
         return data == null
                 ? CompletableFuture.failedFuture(
-                        new IllegalStateException("The cluster is still starting."))
+                        new IllegalStateException(say("The cluster is still starting.")))
                 : reader.apply(() -> data.records(id, node, fromOffset, recordsMax));
     }
 

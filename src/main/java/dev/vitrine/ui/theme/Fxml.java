@@ -1,20 +1,15 @@
 package dev.vitrine.ui.theme;
 
-import static dev.vitrine.text.Texts.say;
-
 import javafx.fxml.FXMLLoader;
 import javafx.scene.Node;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.Map;
-import java.util.ResourceBundle;
 
-/// Loads FXML files. An attribute such as `text="%Keep it"` is an English text, and is translated.
-/// `module-info.java` must open the controller's package to `javafx.fxml`.
+/// Loads FXML files. Their texts are English, and [LiveText] translates them. `module-info.java`
+/// must open the controller's package to `javafx.fxml`.
 public final class Fxml {
     private Fxml() {}
 
@@ -32,7 +27,7 @@ public final class Fxml {
         if (file == null) {
             throw new IllegalStateException("missing in the jar: " + name);
         }
-        FXMLLoader loader = new FXMLLoader(file, new Translations());
+        FXMLLoader loader = new FXMLLoader(file);
         loader.setController(controller);
         loader.setRoot(controller instanceof Node ? controller : null);
         loader.getNamespace().putAll(parts);
@@ -40,23 +35,6 @@ public final class Fxml {
             loader.load();
         } catch (IOException e) {
             throw new UncheckedIOException(name + " cannot be read", e);
-        }
-    }
-
-    private static final class Translations extends ResourceBundle {
-        @Override
-        public boolean containsKey(String english) {
-            return true;
-        }
-
-        @Override
-        protected Object handleGetObject(String english) {
-            return say(english);
-        }
-
-        @Override
-        public Enumeration<String> getKeys() {
-            return Collections.emptyEnumeration();
         }
     }
 }

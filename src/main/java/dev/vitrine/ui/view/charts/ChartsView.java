@@ -17,6 +17,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.view.TextCanvas;
 import dev.vitrine.ui.view.View;
@@ -140,9 +141,12 @@ public final class ChartsView implements View {
         ToggleGroup group = new ToggleGroup();
         List<Node> tools = new ArrayList<>();
         for (Window each : Window.values()) {
-            ToggleButton button = new ToggleButton(say(each.words));
+            ToggleButton button = new ToggleButton();
+            LiveText.setText(button, each.words);
             button.setId("charts-" + each.name().toLowerCase(Locale.ROOT));
-            button.setAccessibleText(say("Show the last %s", say(each.words)));
+            LiveText.keep(
+                    button.accessibleTextProperty(),
+                    () -> say("Show the last %s", say(each.words)));
             button.setUserData(each);
             button.setToggleGroup(group);
             button.setSelected(each == window);

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.view.ledger;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -15,6 +16,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.View;
@@ -25,7 +27,6 @@ import dev.vitrine.workload.RecordFate;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Tooltip;
 
 import org.jspecify.annotations.Nullable;
 
@@ -60,13 +61,14 @@ public final class LedgerView implements View {
     public LedgerView(LedgerPort port, Consumer<RecordHighlight> onMark) {
         this.port = port;
         this.onMark = onMark;
-        Button audit = new Button(say("Check the logs now"));
+        Button audit = new Button();
+        LiveText.setText(audit, english("Check the logs now"));
         audit.setId("ledger-audit");
-        audit.setTooltip(
-                new Tooltip(
-                        say(
-                                "Reads the partitions again to find lost and duplicate records."
-                                    + " This also happens after each election or truncation.")));
+        LiveText.setTip(
+                audit,
+                english(
+                        "Reads the partitions again to find lost and duplicate records."
+                                + " This also happens after each election or truncation."));
         audit.setOnAction(event -> port.audit());
         tools = List.of(audit);
     }

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.view.logs;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -23,6 +24,7 @@ import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.View;
@@ -31,7 +33,6 @@ import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Tooltip;
 
 import org.jspecify.annotations.Nullable;
 
@@ -99,23 +100,23 @@ public final class LogsView implements View {
                 List.of(
                         tool(
                                 "start",
-                                say("Log start"),
-                                say("Go to the first offset (Home)"),
+                                english("Log start"),
+                                english("Go to the first offset (Home)"),
                                 this::toStart),
                         tool(
                                 "high-watermark",
-                                say("High watermark"),
-                                say("Go to the high watermark"),
+                                english("High watermark"),
+                                english("Go to the high watermark"),
                                 this::toHighWatermark),
                         tool(
                                 "end",
-                                say("End"),
-                                say("Go to the end of the log and follow it (End)"),
+                                english("End"),
+                                english("Go to the end of the log and follow it (End)"),
                                 view::followEnd),
                         tool(
                                 "closer",
                                 "+",
-                                say(
+                                english(
                                         OperatingSystem.isMac()
                                                 ? "Wider cells (pinch, or +)"
                                                 : "Wider cells (Ctrl + wheel, or +)"),
@@ -123,7 +124,7 @@ public final class LogsView implements View {
                         tool(
                                 "farther",
                                 "−",
-                                say(
+                                english(
                                         OperatingSystem.isMac()
                                                 ? "Narrower cells (pinch, or −)"
                                                 : "Narrower cells (Ctrl + wheel, or −)"),
@@ -131,10 +132,10 @@ public final class LogsView implements View {
     }
 
     private Button tool(String id, String words, String tip, Runnable action) {
-        Button button = new Button(words);
+        Button button = new Button();
+        LiveText.setText(button, words);
         button.setId("microscope-" + id);
-        button.setTooltip(new Tooltip(tip));
-        button.setAccessibleText(tip);
+        LiveText.setAccessibleTip(button, tip);
         button.setOnAction(event -> {
             action.run();
             looks++;

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.view.timeline;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -8,6 +9,7 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.SvgPainter;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.view.TimeAxis;
 import dev.vitrine.ui.view.View;
 
@@ -15,7 +17,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 
 import org.jspecify.annotations.Nullable;
 
@@ -211,28 +212,33 @@ public final class TimelineView implements View {
         private List<Node> make() {
             TextField filter = new TextField(viewState.filter());
             filter.setId("timeline-filter");
-            filter.setPromptText(say("Filter: Produce orders-0 …"));
-            filter.setAccessibleText(
-                    say("Show only requests with these words in API, client, partition or error"));
+            LiveText.setPromptText(filter, english("Filter: Produce orders-0 …"));
+            LiveText.setAccessibleText(
+                    filter,
+                    english(
+                            "Show only requests with these words in API, client, partition or"
+                                    + " error"));
             filter.setPrefWidth(FILTER_WIDTH);
             filter.textProperty().subscribe(words -> TimelineView.this.filter(words));
-            ToggleButton errors = new ToggleButton(say("Errors only"));
+            ToggleButton errors = new ToggleButton();
+            LiveText.setText(errors, english("Errors only"));
             errors.setId("timeline-errors");
             errors.selectedProperty().subscribe(only -> errorsOnly(only));
-            ToggleButton following = new ToggleButton(say("Follow"));
+            ToggleButton following = new ToggleButton();
+            LiveText.setText(following, english("Follow"));
             following.setId("timeline-follow");
-            following.setTooltip(new Tooltip(say("Always show the newest requests (End)")));
+            LiveText.setTip(following, english("Always show the newest requests (End)"));
             following.setSelected(viewState.follows());
             following.setOnAction(event -> follow(following.isSelected()));
             follow = following;
             Button svg = new Button("SVG");
             svg.setId("timeline-svg");
-            svg.setTooltip(new Tooltip(say("Save this picture as SVG")));
+            LiveText.setTip(svg, english("Save this picture as SVG"));
             svg.setOnAction(event -> saver.save(say("SVG picture"), "timeline.svg", svg()));
-            Button mermaid = new Button(say("Mermaid"));
+            Button mermaid = new Button();
+            LiveText.setText(mermaid, english("Mermaid"));
             mermaid.setId("timeline-mermaid");
-            mermaid.setTooltip(
-                    new Tooltip(say("Save this time span as a Mermaid sequence diagram")));
+            LiveText.setTip(mermaid, english("Save this time span as a Mermaid sequence diagram"));
             mermaid.setOnAction(
                     event -> saver.save(say("Mermaid diagram"), "timeline.mmd", mermaid()));
             return List.of(filter, errors, following, svg, mermaid);

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.view.wire;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.frame.DecodedFrame;
@@ -14,12 +15,12 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.model.FrameText;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.view.View;
 
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
-import javafx.scene.control.Tooltip;
 
 import org.jspecify.annotations.Nullable;
 
@@ -115,18 +116,19 @@ public final class WireView implements View {
         ToggleGroup group = new ToggleGroup();
         List<Node> tools = new ArrayList<>();
         for (WireSide side : WireSide.values()) {
-            ToggleButton button = new ToggleButton(side.title());
+            ToggleButton button = new ToggleButton();
+            LiveText.keep(button.textProperty(), side::title);
             button.setId("wire-" + side.name().toLowerCase(Locale.ROOT));
             button.setUserData(side);
             button.setToggleGroup(group);
             button.setSelected(viewState.side() == side);
             button.setOnAction(event -> show(side));
             if (side == WireSide.DIFFERENCE) {
-                button.setTooltip(
-                        new Tooltip(
-                                say(
-                                        "Changes since the previous request with the same client,"
-                                                + " broker and API")));
+                LiveText.setTip(
+                        button,
+                        english(
+                                "Changes since the previous request with the same client,"
+                                        + " broker and API"));
             }
             tools.add(button);
         }
