@@ -45,6 +45,7 @@ public final class Auditor implements AutoCloseable {
     private final Ledger ledger;
     private final Audits audits;
     private final Logs logs;
+    private final LongSupplier nanos;
     private final Thread thread;
     private final Object lock = new Object();
 
@@ -59,14 +60,15 @@ public final class Auditor implements AutoCloseable {
     private boolean closed;
 
     public Auditor(Workload workload, Logs logs) {
-        this(workload.ledger(), workload::audit, logs);
+        this(workload.ledger(), workload::audit, logs, System::nanoTime);
     }
 
-    Auditor(Ledger ledger, Audits audits, Logs logs) {
+    Auditor(Ledger ledger, Audits audits, Logs logs, LongSupplier nanos) {
+        this.nanos = nanos;
         this.ledger = ledger;
         this.audits = audits;
         this.logs = logs;
-        this.schedule = new AuditSchedule(ledger, System.nanoTime());
+        this.schedule = new AuditSchedule(ledger, nanos.getAsLong());
         this.thread = new Thread(this::run, "auditor");
         thread.setDaemon(true);
         thread.start();
@@ -76,7 +78,7 @@ public final class Auditor implements AutoCloseable {
     public void observe(Snapshot snapshot) {
         synchronized (lock) {
             if (!closed) {
-                schedule.observe(snapshot, System.nanoTime())
+                schedule.observe(snapshot, nanos.getAsLong())
                         .forEach(partition -> observeEnds(partition, snapshot));
                 lock.notifyAll();
             }
@@ -103,7 +105,7 @@ public final class Auditor implements AutoCloseable {
     /// Audits every watched partition.
     public void auditAll() {
         synchronized (lock) {
-            schedule.all(System.nanoTime());
+            schedule.all(nanos.getAsLong());
             lock.notifyAll();
         }
     }
@@ -130,7 +132,7 @@ public final class Auditor implements AutoCloseable {
                         : audits.audit(
                                 id.topic(), id.partition(), () -> logs.logEnd(id, task.leader()));
         synchronized (lock) {
-            schedule.audited(task, result, System.nanoTime());
+            schedule.audited(task, result, nanos.getAsLong());
         }
     }
 
@@ -156,7 +158,7 @@ public final class Auditor implements AutoCloseable {
                 if (tail != null) {
                     return () -> lookInto(tail);
                 }
-                long now = System.nanoTime();
+                long now = nanos.getAsLong();
                 AuditSchedule.Task task = schedule.next(now);
                 if (task != null) {
                     return () -> audit(task);

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// When a partition is audited, and how often.
 @Timeout(60)
@@ -271,7 +272,8 @@ final class AuditorTest {
                             audits.add(topic + "-" + partition + " ends at " + logEnd.getAsLong());
                             return AuditResult.DECIDED;
                         },
-                        new LogsThatEndAt100())) {
+                        new LogsThatEndAt100(),
+                        System::nanoTime)) {
             auditor.observe(projector.snapshot());
             auditor.auditAll();
             assertThat(List.of(take(audits), take(audits)))
@@ -288,14 +290,46 @@ final class AuditorTest {
         emit(new Event.LogTruncated(1, 2_000, "orders", 0, 5, 6));
 
         try (Auditor auditor =
-                new Auditor(ledger, (_, _, _) -> AuditResult.DECIDED, new LogsThatEndAt100())) {
+                new Auditor(
+                        ledger,
+                        (_, _, _) -> AuditResult.DECIDED,
+                        new LogsThatEndAt100(),
+                        System::nanoTime)) {
             auditor.observe(projector.snapshot());
         }
 
         assertThat(ledger.fate(id).standing()).isEqualTo(RecordStatus.TRUNCATED);
     }
 
-    private static final class LogsThatEndAt100 implements Auditor.Logs {
+    /// The log of the dead node comes first, so it would be read first.
+    @Test
+    void uncommittedRecordsAreReadOnlyFromNodesThatRun() throws InterruptedException {
+        emit(new Event.RecordsAppended(1, 2_000, "orders", 0, 5, 5, 0, 1, 100));
+        emit(new Event.RecordsAppended(2, 2_000, "orders", 1, 5, 5, 0, 1, 100));
+        emit(new Event.NodeEnded(1, 2_000, Event.Ending.KILLED, ""));
+        BlockingQueue<String> reads = new ArrayBlockingQueue<>(100);
+        Auditor.Logs logs =
+                new LogsThatEndAt100() {
+                    @Override
+                    public Auditor.@Nullable Stretch records(
+                            TopicPartition id, int node, long from, int recordsMax) {
+                        reads.add(id + " on " + node + " from " + from);
+                        return null;
+                    }
+                };
+        AtomicLong nanos = new AtomicLong();
+
+        try (Auditor auditor =
+                new Auditor(ledger, (_, _, _) -> AuditResult.DECIDED, logs, nanos::get)) {
+            auditor.observe(projector.snapshot());
+            nanos.addAndGet(AuditSchedule.LOOK_NANOS);
+            auditor.observe(projector.snapshot());
+
+            assertThat(take(reads)).isEqualTo("orders-1 on 2 from 5");
+        }
+    }
+
+    private static class LogsThatEndAt100 implements Auditor.Logs {
         @Override
         public long logEnd(TopicPartition id, int node) {
             return 100L + node;
