@@ -11,13 +11,16 @@ import dev.vitrine.lesson.file.ChallengeSolution;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.Report;
 import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.ui.WindowLauncher;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.still.LessonScreenshots;
+import dev.vitrine.ui.still.ReferenceCheck;
 import dev.vitrine.ui.still.Screenshot;
+import dev.vitrine.ui.still.StillLesson;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +58,9 @@ final class Play implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Exit with code 1 if a fact does not hold, and say which one.")
+            description =
+                    "Exit with code 1 if a fact does not hold or the stage does not show"
+                            + " what a text refers to, and say which one.")
     private boolean check;
 
     @Mixin private PictureOptions pictures = new PictureOptions();
@@ -114,15 +120,20 @@ final class Play implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         TextLesson text = new TextLesson(out, solution == null ? null : solution(parsed, solution));
         KeptPictures kept = pictures.kept();
+        List<String> unseen = new ArrayList<>();
+        boolean checksReferences = check && parsed.hasReferences() && canDraw();
         Outcome outcome =
-                pictures.areWanted() ? playWithPictures(parsed, text, kept) : play(parsed, text);
+                pictures.areWanted() || checksReferences
+                        ? playAndDraw(parsed, text, kept, checksReferences ? unseen::add : null)
+                        : play(parsed, text);
         write(outcome);
         boolean isWrong = check && !outcome.passed();
         if (isWrong) {
             printWrong(outcome);
         }
+        unseen.forEach(spec.commandLine().getErr()::println);
         boolean differs = kept != null && printDifferences(kept);
-        return isWrong || differs ? ExitCodes.FAILED : 0;
+        return isWrong || differs || !unseen.isEmpty() ? ExitCodes.FAILED : 0;
     }
 
     private Outcome play(Lesson parsed, TextLesson text) throws InterruptedException {
@@ -131,25 +142,45 @@ final class Play implements Callable<Integer> {
         }
     }
 
-    private Outcome playWithPictures(Lesson parsed, TextLesson text, @Nullable KeptPictures kept)
+    /// A server may lack the libraries that JavaFX needs for text. Its facts are still checked.
+    private boolean canDraw() {
+        Optional<String> why = HeadlessDrawing.whyImpossible();
+        why.ifPresent(reason ->
+                spec.commandLine()
+                        .getErr()
+                        .println(
+                                "warning: the references of the texts are not checked, because this"
+                                        + " computer cannot draw the stage: "
+                                        + reason));
+        return why.isEmpty();
+    }
+
+    /// @param unseen gets a sentence for each reference that the stage does not show; null to leave
+    ///   them unchecked
+    private Outcome playAndDraw(
+            Lesson parsed,
+            TextLesson text,
+            @Nullable KeptPictures kept,
+            @Nullable Consumer<String> unseen)
             throws InterruptedException {
         LessonScreenshots.Format format = pictures.format();
         pictures.prepareFolder();
         in.use();
         HeadlessDrawing.start();
-        Consumer<Screenshot> take = pictures::write;
+        Consumer<Screenshot> write = pictures::write;
+        Consumer<Screenshot> take = kept == null ? write : write.andThen(kept::compare);
         EventHub hub = new EventHub();
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player = open(parsed, text, hub, ClusterConfig::repeatable);
-                LessonScreenshots screenshots =
-                        new LessonScreenshots(
-                                text,
-                                player,
-                                feed,
-                                in.library(),
-                                format,
-                                kept == null ? take : take.andThen(kept::compare))) {
-            return player.play(screenshots);
+                StillLesson screenshots =
+                        pictures.areWanted()
+                                ? new LessonScreenshots(
+                                        text, player, feed, in.library(), format, take)
+                                : null) {
+            Audience audience = screenshots == null ? text : screenshots;
+            return unseen == null
+                    ? player.play(audience)
+                    : ReferenceCheck.play(player, audience, feed, in.library(), unseen);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.ParsedExpression;
 
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import java.util.function.UnaryOperator;
 ///   none
 /// @param notes what only the speaker of a lecture reads; may be empty
 /// @param values the expressions in the step's texts, by their text between the braces
+/// @param references the phrases of the step's texts that refer to the stage
 public record Guidance(
         String turn,
         @Nullable ParsedExpression turnUntil,
@@ -31,7 +33,8 @@ public record Guidance(
         List<Term> introduces,
         String repeat,
         String notes,
-        Map<String, ParsedExpression> values) {
+        Map<String, ParsedExpression> values,
+        List<Reference> references) {
     public static final Guidance NONE = new Guidance("", false, List.of());
 
     public Guidance {
@@ -41,11 +44,11 @@ public record Guidance(
 
     /// For texts without values.
     public Guidance(String turn, boolean running, List<Term> introduces) {
-        this(turn, null, running, false, introduces, "", "", Map.of());
+        this(turn, null, running, false, introduces, "", "", Map.of(), List.of());
     }
 
-    /// This guidance with changed texts.
-    Guidance withTexts(UnaryOperator<String> change) {
+    /// This guidance with the present values.
+    Guidance withValues(UnaryOperator<String> change, ExpressionEvaluator facts) {
         return new Guidance(
                 change.apply(turn),
                 turnUntil,
@@ -54,7 +57,8 @@ public record Guidance(
                 introduces,
                 repeat,
                 change.apply(notes),
-                values);
+                values,
+                references.stream().map(each -> each.withValues(change, facts)).toList());
     }
 
     public boolean isStudentsTurn() {

@@ -159,7 +159,7 @@ public record Lesson(
 
         /// This step with the present values in its texts.
         public Step withValues(ExpressionEvaluator facts) {
-            if (guidance.values().isEmpty()) {
+            if (guidance.values().isEmpty() && guidance.references().isEmpty()) {
                 return this;
             }
             UnaryOperator<String> filled =
@@ -174,7 +174,7 @@ public record Lesson(
                     expectations,
                     filled.apply(explanation),
                     filled.apply(variation),
-                    guidance.withTexts(filled));
+                    guidance.withValues(filled, facts));
         }
 
         private Step placedAsIn(Snapshot snapshot) {
@@ -256,6 +256,13 @@ public record Lesson(
                 .flatMap(step -> step.guidance.introduces().stream())
                 .distinct()
                 .toList();
+    }
+
+    /// Whether one of its texts refers to the stage.
+    public boolean hasReferences() {
+        return chapters.stream()
+                .flatMap(chapter -> chapter.steps.stream())
+                .anyMatch(step -> !step.guidance.references().isEmpty());
     }
 
     public int steps() {

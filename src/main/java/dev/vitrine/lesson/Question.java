@@ -13,6 +13,15 @@ import java.util.function.UnaryOperator;
 public sealed interface Question {
     String text();
 
+    /// The same answers to another text.
+    default Question withText(String text) {
+        return switch (this) {
+            case OfChoice(String _, var choices) -> new OfChoice(text, choices);
+            case OfNumber(String _, var number) -> new OfNumber(text, number);
+            case OfBroker(String _, var broker) -> new OfBroker(text, broker);
+        };
+    }
+
     /// This question with changed texts.
     default Question withTexts(UnaryOperator<String> change) {
         return switch (this) {

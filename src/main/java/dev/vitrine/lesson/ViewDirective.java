@@ -53,6 +53,12 @@ public record ViewDirective(
             };
         }
 
+        /// The same with its present broker, if that is known.
+        default Target known(ExpressionEvaluator evaluator) {
+            Subject thing = subject(evaluator);
+            return thing == null ? this : new OfThing(thing);
+        }
+
         record OfThing(Subject thing) implements Target {
             @Override
             public String toString() {
@@ -75,6 +81,7 @@ public record ViewDirective(
                 case Subject.OfTopic(String topic) -> topic;
                 case Subject.OfClient(String client) -> client;
                 case Subject.OfGroup(String group) -> group;
+                case Subject.OfNode(int node) -> Integer.toString(node);
                 default -> throw new IllegalArgumentException("a lesson cannot name " + thing);
             };
         }

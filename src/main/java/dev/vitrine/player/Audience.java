@@ -9,6 +9,7 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -55,6 +56,10 @@ public interface Audience {
     /// What the window should show during a step; [ViewDirective.Resolved#UNCHANGED] if the step
     /// does not say.
     default void onLook(ViewDirective.Resolved directive) {}
+
+    /// What the step's texts refer to, with the present values. It is called before the narration,
+    /// and again before the explanation. A step without references does not call it.
+    default void onReferences(List<Reference> references) {}
 
     /// One or two sentences, before the step acts.
     default void onNarration(String words) {}

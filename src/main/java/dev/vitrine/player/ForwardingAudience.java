@@ -9,6 +9,7 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -57,6 +58,11 @@ public abstract class ForwardingAudience implements Audience {
     @Override
     public void onLook(ViewDirective.Resolved directive) {
         next().onLook(directive);
+    }
+
+    @Override
+    public void onReferences(List<Reference> references) {
+        next().onReferences(references);
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Expression;
@@ -41,6 +42,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Plays a lesson on a [LiveRun]: runs its actions, waits for its conditions and checks its facts.
 /// It works in the same way with and without a window.
@@ -282,6 +284,7 @@ public final class Player implements AutoCloseable {
                     audience);
         }
         Step begun = step.withValues(observer.facts());
+        refer(begun, begun, audience);
         if (!begun.narration().isEmpty()) {
             audience.onNarration(begun.narration());
         }
@@ -302,6 +305,7 @@ public final class Player implements AutoCloseable {
             }
         }
         Step ended = step.withValues(observer.facts());
+        refer(begun, ended, audience);
         if (repairs.hasGivenUp()) {
             // The explanation would describe something that has not happened.
             audience.onExplanation(say(repairs.whyGivenUp()));
@@ -310,6 +314,19 @@ public final class Player implements AutoCloseable {
         }
         audience.onStepDone(number, ended, observer.now());
         repairs.settle();
+    }
+
+    /// Each text has the values of the moment at which the student gets it.
+    private static void refer(Step begun, Step ended, Audience audience) {
+        List<Reference> references =
+                Stream.concat(
+                                begun.guidance().references().stream()
+                                        .filter(each -> !each.isResult()),
+                                ended.guidance().references().stream().filter(Reference::isResult))
+                        .toList();
+        if (!references.isEmpty()) {
+            audience.onReferences(references);
+        }
     }
 
     private void log(ActionLog.Entry entry) {

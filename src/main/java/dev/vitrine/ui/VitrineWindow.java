@@ -297,6 +297,12 @@ public final class VitrineWindow implements AutoCloseable {
         return scene;
     }
 
+    /// Gives the window the large letters of a lecture, without the speaker's window.
+    public void showAsOnProjector() {
+        lesson.setLecture(true);
+        appearance.setLecture(true);
+    }
+
     public LessonModel lesson() {
         return lesson;
     }

@@ -60,6 +60,28 @@ final class PlayTest {
         assertThat(run("play", lesson, "--headless", "--check")).as(err.toString()).isZero();
     }
 
+    /// The step sends 100 records, so the first ones have left the stage.
+    @Test
+    void checkFailsAStepWhoseElementIsHidden() throws IOException {
+        Path hidden = folder.resolve("hidden.json");
+        Files.writeString(
+                hidden,
+                Files.readString(LESSON)
+                        .replace("\"records\": 10 ", "\"records\": 100 ")
+                        .replace("== 10\"", "== 100\""));
+
+        int exit = run("play", hidden + "", "--headless", "--check");
+
+        assertThat(exit).isEqualTo(1);
+        assertThat(out.toString()).doesNotContain("✗");
+        assertThat(err.toString().lines())
+                .containsExactly(
+                        "Step 1.1 refers to \"records\" (orders-0 0..9), but on a projector the"
+                                + " stage does not show it.",
+                        "Step 1.1 refers to \"records\" (orders-0 0..9), but at 1280x720 the stage"
+                                + " does not show it.");
+    }
+
     @Test
     void failedFactIsNamedByCheck() throws IOException {
         Path wrong = folder.resolve("wrong.json");

@@ -45,6 +45,15 @@ final class LessonGuideTest {
     }
 
     @Test
+    void tableOfSignsMatchesTheCode() throws IOException {
+        StringBuilder table = new StringBuilder("| sign | what it refers to |\n|---|---|\n");
+        for (Sign each : Sign.values()) {
+            table.append("| `%s` | %s |\n".formatted(each.word(), each.meaning()));
+        }
+        check("signs", table.toString());
+    }
+
+    @Test
     void tableOfFaultsMatchesTheCode() throws IOException {
         StringBuilder table = new StringBuilder("| fault | what it does |\n|---|---|\n");
         for (FaultVerb each : FaultVerb.values()) {

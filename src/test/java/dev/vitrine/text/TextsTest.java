@@ -38,6 +38,8 @@ final class TextsTest {
                     "Html",
                     "MermaidSequence",
                     "HeadlessDrawing",
+                    "NamedElements",
+                    "ReferenceCheck",
                     "Appearance");
 
     /// Names in recordings and lessons, which are compared but not shown.

@@ -34,9 +34,7 @@ public final class LessonReader {
         this.source = source;
         this.symbols = symbols;
         this.actions = new ActionReader(source, symbols);
-        this.steps =
-                new StepReader(
-                        source, symbols, actions, new TextExpressionReader(source, warnings));
+        this.steps = new StepReader(source, symbols, actions, warnings);
     }
 
     /// @throws LessonFileException if the file has a mistake or cannot be read

@@ -15,6 +15,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.Wait;
@@ -117,7 +118,8 @@ public final class LessonWriter {
     }
 
     private static void write(FieldWriter json, Step step) {
-        json.put("narrate", step.narration());
+        List<Reference> references = step.guidance().references();
+        json.put("narrate", Reference.marked(step.narration(), references));
         if (!step.directive().equals(ViewDirective.UNCHANGED)) {
             write(json.part("look"), step.directive());
         }
@@ -126,9 +128,11 @@ public final class LessonWriter {
         json.put("let", lets);
         Question question = step.question();
         if (question != null) {
-            write(json.part("ask"), question);
+            write(
+                    json.part("ask"),
+                    question.withText(Reference.marked(question.text(), references)));
         }
-        json.put("yourTurn", step.guidance().turn());
+        json.put("yourTurn", Reference.marked(step.guidance().turn(), references));
         ParsedExpression until = step.guidance().turnUntil();
         if (until != null) {
             json.put("yourTurnUntil", until.toString());
@@ -136,7 +140,7 @@ public final class LessonWriter {
         json.parts("act", step.actions(), LessonWriter::write);
         json.parts("wait", step.waits(), LessonWriter::write);
         json.parts("expect", step.expectations(), LessonWriter::write);
-        json.put("explain", step.explanation());
+        json.put("explain", Reference.marked(step.explanation(), references));
         json.put("tryThis", step.variation());
         json.put("running", step.guidance().running());
         json.put("varies", step.guidance().varies());

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,12 +36,14 @@ final class StepReader {
     private final ActionReader actions;
     private final ViewDirectiveReader directives;
     private final TextExpressionReader texts;
+    private final Consumer<String> warnings;
 
     StepReader(
-            String source, SymbolTable symbols, ActionReader actions, TextExpressionReader texts) {
+            String source, SymbolTable symbols, ActionReader actions, Consumer<String> warnings) {
         this.source = source;
         this.symbols = symbols;
-        this.texts = texts;
+        this.warnings = warnings;
+        this.texts = new TextExpressionReader(source, warnings);
         this.actions = actions;
         this.directives = new ViewDirectiveReader(source, symbols);
     }
@@ -53,25 +56,34 @@ final class StepReader {
             throw fields.wrong("yourTurn", "\"yourTurn\" needs at least one action in \"act\"");
         }
         List<Wait> waits = fields.parts("wait", this::waitFor);
+        // The texts can refer to the clients and topics that the actions start.
+        ReferenceReader marked = new ReferenceReader(source, directives, warnings);
+        String narration = marked.text(fields, "narrate", false);
+        if (question != null) {
+            question = question.withText(marked.text(fields.part("ask"), "question", false));
+        }
+        String turn = marked.text(fields, "yourTurn", false);
+        String explanation = marked.text(fields, "explain", true);
         return new Step(
-                fields.text("narrate"),
+                narration,
                 fields.has("look") ? directives.look(fields.part("look")) : ViewDirective.UNCHANGED,
                 lets,
                 question,
                 acts,
                 waits,
                 expectations(fields, "expect", number),
-                fields.text("explain"),
+                explanation,
                 fields.text("tryThis"),
                 new Guidance(
-                        fields.text("yourTurn"),
+                        turn,
                         fields.has("yourTurnUntil") ? condition(fields, "yourTurnUntil") : null,
                         fields.isTrue("running"),
                         fields.isTrue("varies"),
                         terms(fields, "introduces"),
                         fields.text("repeat"),
                         fields.text("notes"),
-                        texts.read(textsOf(fields), symbols)));
+                        texts.read(textsOf(fields), symbols),
+                        marked.references()));
     }
 
     static List<Term> terms(SchemaFields fields, String name) {

@@ -44,8 +44,11 @@ record Translation(Map<String, String> texts) {
         return texts.isEmpty() ? json : withProse(new Kind.Part(schema), json, this::of);
     }
 
+    /// A text keeps its translation when the author only adds references to it.
     private Json.Str of(Json.Str english) {
-        return new Json.Str(english.at(), texts.getOrDefault(english.text(), english.text()));
+        String text = english.text();
+        String unmarked = texts.getOrDefault(ReferenceReader.unmarked(text), text);
+        return new Json.Str(english.at(), texts.getOrDefault(text, unmarked));
     }
 
     /// All texts for students in a file, in order, each with its first position.

@@ -42,13 +42,15 @@ final class ViewDirectiveReader {
         return name.equals("logs") ? "microscope" : name;
     }
 
-    private Target target(Json.Str from) {
+    Target target(Json.Str from) {
         Subject thing = named(from.text());
-        return thing != null
-                ? new Target.OfThing(thing)
-                : new Target.OfBroker(
-                        new ParsedExpression(
-                                ExpressionReader.whole(source, from, symbols, Value.Type.NUMBER)));
+        return thing != null ? new Target.OfThing(thing) : broker(from);
+    }
+
+    Target broker(Json.Str from) {
+        return new Target.OfBroker(
+                new ParsedExpression(
+                        ExpressionReader.whole(source, from, symbols, Value.Type.NUMBER)));
     }
 
     /// Reads the name of a topic, partition, client or group.
@@ -71,7 +73,7 @@ final class ViewDirectiveReader {
         return thing;
     }
 
-    private @Nullable Subject named(String name) {
+    @Nullable Subject named(String name) {
         if (symbols.partitions().containsKey(name)) {
             return new Subject.OfTopic(name);
         }

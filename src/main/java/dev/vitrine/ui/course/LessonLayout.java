@@ -48,6 +48,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Switches between the lesson view and the window with all panels, over the same cluster, and
 /// connects the lesson view's stage. On the JavaFX thread.
@@ -69,7 +70,11 @@ public final class LessonLayout {
     private final BooleanProperty frozen = new SimpleBooleanProperty(this, "frozen");
     private WelcomeAnswer welcome = new WelcomeAnswer();
     private final FontMeasure measure = new FontMeasure();
+    private final ReferenceLights lights;
     private @Nullable LessonPacing pacing;
+
+    /// What the field `look` of the step names.
+    private List<Subject> looked = List.of();
 
     /// The faults that held frames when the time last stood still.
     private Links holds = Links.CLEAR;
@@ -107,6 +112,7 @@ public final class LessonLayout {
             GlossaryPanel glossary,
             UnaryOperator<Node> covered) {
         this.model = model;
+        this.lights = new ReferenceLights(model, stage);
         this.explore = explore;
         this.current = current;
         layout.setContents(contents);
@@ -121,7 +127,12 @@ public final class LessonLayout {
         view.managedProperty().bind(view.visibleProperty());
         explore.managedProperty().bind(explore.visibleProperty());
         for (Observable each :
-                List.of(model.termsProperty(), model.turnProperty(), model.languageProperty())) {
+                List.of(
+                        model.termsProperty(),
+                        model.turnProperty(),
+                        model.references().allProperty(),
+                        model.references().litProperty(),
+                        model.languageProperty())) {
             each.addListener(changed -> showOptions());
         }
         showOptions();
@@ -136,7 +147,8 @@ public final class LessonLayout {
         model.phaseProperty()
                 .subscribe(phase -> {
                     if (phase != Phase.RUNNING) {
-                        stage.pointOut(List.of());
+                        looked = List.of();
+                        stage.pointOut(looked);
                     }
                 });
         shown.subscribe(this::change);
@@ -256,8 +268,11 @@ public final class LessonLayout {
                         true,
                         known == null ? EnumSet.allOf(Term.class) : known,
                         turn == null ? List.of() : turn.due(),
-                        holds));
-        stage.redraw();
+                        holds,
+                        model.references().allProperty().get(),
+                        model.references().litProperty().get()));
+        stage.pointOut(pointedOut());
+        lights.update();
     }
 
     /// Shows what a step points at.
@@ -276,9 +291,19 @@ public final class LessonLayout {
         List<String> groups = groups(things);
         boolean compares = directive.tab().equals(GROUPS) && groups.size() > 1;
         comparison.compare(groups);
-        stage.pointOut(
-                compares && directive.selected() != null ? List.of(directive.selected()) : things);
+        looked = compares && directive.selected() != null ? List.of(directive.selected()) : things;
+        stage.pointOut(pointedOut());
         view.showPicture(compares ? comparison : pictures.get(directive.tab()), compares);
+    }
+
+    /// What the step looks at or refers to. The stage does not fold these away.
+    private List<Subject> pointedOut() {
+        return Stream.concat(
+                        looked.stream(),
+                        model.references().allProperty().get().stream()
+                                .flatMap(each -> each.subjects().stream()))
+                .distinct()
+                .toList();
     }
 
     private static List<String> groups(List<Subject> things) {
@@ -297,6 +322,7 @@ public final class LessonLayout {
             view.setRoom((width, height) -> layout.showsRecords(next, width, height, measure));
             showHolds(next);
             stage.show(next, atMs);
+            lights.update();
             view.show(next, atMs);
             cause.take(next, model.termsProperty().get(), frameMs);
         }

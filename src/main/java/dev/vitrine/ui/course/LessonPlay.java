@@ -11,6 +11,7 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Audience;
@@ -239,6 +240,11 @@ public final class LessonPlay implements Audience {
             lessonModel.notesProperty().set(step.guidance().notes());
             learn(step.guidance().introduces());
         });
+    }
+
+    @Override
+    public void onReferences(List<Reference> references) {
+        show(() -> lessonModel.references().allProperty().set(references));
     }
 
     @Override

@@ -16,8 +16,9 @@ public record Drawing(
     /// The topmost element at a point.
     public @Nullable DrawnElement at(double x, double y) {
         for (int i = elements.size() - 1; i >= 0; i--) {
-            if (elements.get(i).bounds().contains(x, y)) {
-                return elements.get(i);
+            DrawnElement element = elements.get(i);
+            if (element.role() != DrawnElement.Role.SIGN && element.bounds().contains(x, y)) {
+                return element;
             }
         }
         return null;

@@ -9,6 +9,8 @@ import java.util.List;
 
 /// Collects the shapes and elements of a drawing, from bottom to top.
 public final class DrawingBuilder {
+    public static final double PILL_HEIGHT = 18;
+
     private static final String ELLIPSIS = "…";
     private static final double BADGE_PADDING = 7;
     private static final double NOTHING_AIR = 16;
@@ -135,6 +137,40 @@ public final class DrawingBuilder {
         shapes.add(new Shape.Plate(box, height * 0.28, fill, edge, 1, dash));
         label(box.x() + BADGE_PADDING, box.centreY(), text, style, ink, fill);
         return box;
+    }
+
+    /// Adds the element of a sign, so that texts can refer to it. The mouse and the keyboard skip
+    /// it.
+    public void sign(String id, String text, Box box, SignMeaning meaning) {
+        add(new DrawnElement(id, DrawnElement.Role.SIGN, text, "", "", box).with(meaning));
+    }
+
+    /// Adds a word in a rounded plate, centred at a point. It is [#PILL_HEIGHT] high.
+    ///
+    /// @param ink a colour for text; a filled plate has it, with letters in the colour of a card
+    /// @return its box
+    public Box pill(double centreX, double centreY, String text, Ink ink, boolean isFilled) {
+        double width = pillWidth(text);
+        Box box =
+                new Box(
+                        Math.round(centreX - width / 2),
+                        Math.round(centreY - PILL_HEIGHT / 2),
+                        width,
+                        PILL_HEIGHT);
+        Tint fill = Tint.of(isFilled ? ink : Ink.CARD);
+        shapes.add(new Shape.Plate(box, PILL_HEIGHT / 2, fill, Tint.of(ink), 1, Shape.Dash.SOLID));
+        labelCentred(
+                box.centreX(),
+                box.centreY(),
+                text,
+                TextStyle.STRONG,
+                Tint.of(isFilled ? Ink.CARD : ink),
+                fill);
+        return box;
+    }
+
+    public double pillWidth(String text) {
+        return badgeWidth(text, TextStyle.STRONG);
     }
 
     public double badgeWidth(String text, TextStyle style) {

@@ -389,7 +389,7 @@ public final class DrawingView extends Region {
 
     private static boolean isStop(DrawnElement element) {
         return switch (element.role()) {
-            case MESSAGE, READING, RECORD -> false;
+            case MESSAGE, READING, RECORD, SIGN -> false;
             default -> true;
         };
     }

@@ -45,6 +45,8 @@ public record DrawnElement(
         RECORD,
         /// A value in a chart. The keyboard skips it.
         READING,
+        /// A part of the drawing that texts can refer to. The mouse and the keyboard skip it.
+        SIGN,
         NOTE
     }
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui.draw;
 
 import javafx.application.Platform;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,21 @@ public final class HeadlessDrawing {
             // JavaFX runs already.
         }
         Platform.setImplicitExit(false);
+    }
+
+    /// Starts JavaFX and measures a text. Returns the reason if that fails.
+    public static Optional<String> whyImpossible() {
+        try {
+            start();
+            of(() -> new FontMeasure().width("Vitrine", TextStyle.BODY));
+            return Optional.empty();
+        } catch (RuntimeException | LinkageError e) {
+            Throwable cause = e;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            return Optional.of(cause.toString());
+        }
     }
 
     /// Runs a task on the JavaFX thread, and waits until it is done.

@@ -152,7 +152,9 @@ public final class GlossaryPanel extends VBox {
                 glossary().mentions(words).stream()
                         .filter(mention -> linked.add(mention.term()))
                         .toList();
-        return new LinkedText(words, style, id, mentions, this::show, this::enter);
+        LinkedText text = new LinkedText(words, style, id, mentions, this::show, this::enter);
+        text.mark(model.references());
+        return text;
     }
 
     /// @param factor window pixels per pixel of this panel

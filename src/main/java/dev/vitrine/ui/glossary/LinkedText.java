@@ -1,7 +1,9 @@
 package dev.vitrine.ui.glossary;
 
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.Glossary.Mention;
+import dev.vitrine.ui.model.ReferenceModel;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.geometry.Orientation;
@@ -12,9 +14,12 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Path;
 import javafx.scene.text.Text;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +36,7 @@ public final class LinkedText extends Region {
 
     private final Label label;
     private final List<Link> links = new ArrayList<>();
+    private final List<MarkedPhrase> phrases = new ArrayList<>();
 
     /// @param area takes the mouse
     private record Link(Mention mention, Path line, Path area) {}
@@ -54,6 +60,27 @@ public final class LinkedText extends Region {
             links.add(link);
             getChildren().add(node(link, open, openByKey));
         }
+    }
+
+    /// Colours the phrases that refer to the stage. The mouse on one lights its element.
+    void mark(ReferenceModel model) {
+        model.in(getText()).forEach(each -> phrases.add(new MarkedPhrase(each, model)));
+        if (phrases.isEmpty()) {
+            return;
+        }
+        // Below the links, so that their lines stay visible.
+        getChildren().addAll(1, phrases);
+        addEventFilter(
+                MouseEvent.MOUSE_MOVED, event -> model.litProperty().set(referenceAt(event)));
+        setOnMouseExited(event -> model.litProperty().set(null));
+    }
+
+    private @Nullable Reference referenceAt(MouseEvent event) {
+        return phrases.stream()
+                .filter(each -> each.isAt(event.getX(), event.getY()))
+                .map(MarkedPhrase::reference)
+                .findFirst()
+                .orElse(null);
     }
 
     private static Path path(String style) {
@@ -110,7 +137,7 @@ public final class LinkedText extends Region {
     @Override
     protected void layoutChildren() {
         label.resizeRelocate(0, 0, getWidth(), getHeight());
-        if (links.isEmpty()) {
+        if (links.isEmpty() && phrases.isEmpty()) {
             return;
         }
         // The label wraps its text in the same way.
@@ -119,6 +146,7 @@ public final class LinkedText extends Region {
         text.setLineSpacing(label.getLineSpacing());
         text.setTextOrigin(VPos.TOP);
         text.setWrappingWidth(getWidth());
+        phrases.forEach(phrase -> phrase.place(text));
         for (Link link : links) {
             int from = link.mention().from();
             int to = link.mention().to();

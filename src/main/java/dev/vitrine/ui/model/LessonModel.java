@@ -1,6 +1,7 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// What the window shows of a lesson. The player's events change it.
 ///
@@ -141,6 +143,7 @@ public final class LessonModel {
     private final StringProperty waitsFor = new SimpleStringProperty(this, "waitsFor", "");
     private final ObjectProperty<@Nullable ShownQuestion> question =
             new SimpleObjectProperty<>(this, "question");
+    private final ReferenceModel references = new ReferenceModel();
     private final ChallengeModel challenge = new ChallengeModel();
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
@@ -216,6 +219,7 @@ public final class LessonModel {
     /// @param words its narration
     /// @param facts checked in this step
     public void enterStep(String words, List<String> facts) {
+        references.clear();
         narration.set(words);
         explanation.set("");
         waitsFor.set("");
@@ -227,6 +231,23 @@ public final class LessonModel {
         question.set(null);
         notes.set("");
         setFacts(facts);
+    }
+
+    public ReferenceModel references() {
+        return references;
+    }
+
+    /// The references whose text the student reads now.
+    public List<Reference> shownReferences() {
+        if (!explanation.get().isEmpty()) {
+            return references.in(explanation.get());
+        }
+        ShownQuestion asked = question.get();
+        Turn due = turn.get();
+        String first = asked == null || asked.right() == null ? narration.get() : "";
+        String second =
+                due != null ? due.text() : asked != null && asked.waits() ? asked.text() : "";
+        return Stream.of(first, second).flatMap(text -> references.in(text).stream()).toList();
     }
 
     /// Asks a question: the student, or in a lecture the class.

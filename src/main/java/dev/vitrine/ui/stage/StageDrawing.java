@@ -118,13 +118,20 @@ record StageDrawing(
         Drawing rings = pointing.drawing(input.width(), geometry.height());
         DrawingBuilder pulsing = new DrawingBuilder(measure);
         Pulsing.draw(pulsing, above.elements(), input);
+        StageOptions options = recordDots.content().options();
+        if (options.lit() != null) {
+            NamedElements.of(
+                            options.lit(),
+                            joined(below.elements(), above.elements(), onTop.elements()))
+                    .light(pulsing);
+        }
         Drawing halos = pulsing.drawing(input.width(), geometry.height());
         StageContent content = recordDots.content();
-        boolean isLesson = content.options().isLesson();
+        List<DrawnElement> bright = options.references().isEmpty() ? rings.elements() : List.of();
         List<Shape> shapes =
-                isLesson
+                options.isLesson()
                         ? joined(
-                                Dimming.of(rings.elements(), above.elements(), content, geometry)
+                                Dimming.of(bright, above.elements(), content, geometry)
                                         .apply(List.of(below, above)),
                                 between.shapes(),
                                 onTop.shapes(),

@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -10,6 +11,7 @@ import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.LogDrawing;
@@ -62,6 +64,7 @@ record StageLogElements(LogDrawing drawn) {
         ReplicaView log = drawn.row().log();
         RecordRow record = cell.record();
         Meaning meaning = meaning(cell);
+        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
         String tip = say("%s, offset %s", log.id(), NumberFormats.grouped(cell.offset()));
         tip += record == null ? "" : "\n" + RecordText.inTip(record);
         tip += meaning.text.isEmpty() ? "" : "\n" + meaning.text;
@@ -70,16 +73,21 @@ record StageLogElements(LogDrawing drawn) {
                 .drawing()
                 .add(
                         new DrawnElement(
-                                drawn.row().id(cell.ghost() == null ? "cell" : "cut")
-                                        + "-"
-                                        + cell.offset(),
-                                DrawnElement.Role.RECORD,
-                                cell.text(),
-                                meaning.state,
-                                tip,
-                                box,
-                                new Subject.OfReplica(
-                                        log.id().topic(), log.id().partition(), log.node())));
+                                        drawn.row().id(cell.ghost() == null ? "cell" : "cut")
+                                                + "-"
+                                                + cell.offset(),
+                                        DrawnElement.Role.RECORD,
+                                        cell.text(),
+                                        meaning.state,
+                                        tip,
+                                        box,
+                                        replica)
+                                .with(
+                                        SignMeaning.of(
+                                                        Sign.RECORDS,
+                                                        Ink.hueText(cell.hue()),
+                                                        replica)
+                                                .at(cell.offset(), cell.offset() + 1)));
     }
 
     /// The state of a cell's element, and a line for its tip.

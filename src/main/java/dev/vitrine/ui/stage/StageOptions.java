@@ -2,7 +2,10 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Collections;
 import java.util.EnumSet;
@@ -17,7 +20,15 @@ import java.util.Set;
 /// @param turn the actions of the student's turn that are still to be done; their controls pulse
 /// @param holds the faults that hold frames. While time stands still all frames wait, and a lesson
 ///   shows only these
-public record StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn, Links holds) {
+/// @param references what the texts of the step refer to. With references nothing is dimmed
+/// @param lit the reference that the mouse is on; null for none
+public record StageOptions(
+        boolean isLesson,
+        Set<Term> terms,
+        List<Action> turn,
+        Links holds,
+        List<Reference> references,
+        @Nullable Reference lit) {
     /// For exploring freely: all labels.
     public static final StageOptions EXPLORE =
             new StageOptions(false, EnumSet.allOf(Term.class), List.of());
@@ -32,9 +43,9 @@ public record StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn,
         turn = List.copyOf(turn);
     }
 
-    /// Without a fault that holds frames.
+    /// Without references, and without a fault that holds frames.
     public StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn) {
-        this(isLesson, terms, turn, Links.CLEAR);
+        this(isLesson, terms, turn, Links.CLEAR, List.of(), null);
     }
 
     /// Whether no label is left out.

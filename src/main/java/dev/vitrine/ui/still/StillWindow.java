@@ -13,6 +13,7 @@ import dev.vitrine.ui.common.WindowPreferences.Look;
 import dev.vitrine.ui.common.WindowPreferences.Motion;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.stage.RecordContents;
@@ -34,6 +35,7 @@ final class StillWindow implements AutoCloseable {
     private final VitrineWindow window;
     private final RecordContents contents;
     private final ConsumerHistory history;
+    private boolean varies;
 
     /// @param library in the language of the lesson
     StillWindow(Player player, LessonLibrary library, LessonScreenshots.Format format) {
@@ -48,6 +50,9 @@ final class StillWindow implements AutoCloseable {
         contents = StillRecords.of(player.run());
         history = player.run().workload().history();
         window.layout().open();
+        if (format.isLecture()) {
+            window.showAsOnProjector();
+        }
     }
 
     LessonModel model() {
@@ -61,7 +66,8 @@ final class StillWindow implements AutoCloseable {
     }
 
     /// @param varies whether the stage differs from run to run
-    Screenshot picture(String name, Snapshot snapshot, boolean varies) {
+    void show(Snapshot snapshot, boolean varies) {
+        this.varies = varies;
         hidePorts();
         window.layout()
                 .setRecords(
@@ -76,6 +82,14 @@ final class StillWindow implements AutoCloseable {
             root.applyCss();
             root.layout();
         }
+    }
+
+    /// The lesson's stage.
+    DrawingView stage() {
+        return window.layout().stage();
+    }
+
+    Screenshot picture(String name) {
         return new Screenshot(
                 name, Picture.pixels(window.scene().snapshot(null)), varies ? stageArea() : null);
     }

@@ -173,7 +173,9 @@ final class ClassroomStageTest {
     @Test
     void frameThatAFaultHoldsKeepsItsSignWhileTheStudentReads() {
         Links holds = Links.CLEAR.with((Fault.Hold) Fault.parse("hold FETCH clients->1"));
-        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of(), holds));
+        stage.setOptions(
+                new StageOptions(
+                        true, EnumSet.allOf(Term.class), List.of(), holds, List.of(), null));
         parkAFetchWhileTimeStandsStill();
         assertThat(draw(440).elements())
                 .extracting(DrawnElement::text)

@@ -167,7 +167,7 @@ class StageElementsTest {
                 .filter(element ->
                         switch (element.role()) {
                             case BROKER, REPLICA, CLIENT, GROUP, MEMBER, PARTITION -> true;
-                            case BUTTON, BADGE, MESSAGE, READING, RECORD, NOTE -> false;
+                            case BUTTON, BADGE, MESSAGE, READING, RECORD, NOTE, SIGN -> false;
                         })
                 .collect(Collectors.toMap(DrawnElement::id, DrawnElement::bounds));
     }

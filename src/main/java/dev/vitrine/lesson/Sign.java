@@ -1,0 +1,64 @@
+package dev.vitrine.lesson;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// A part of the stage's drawing that a lesson's text can refer to, see [Reference].
+public enum Sign {
+    RECORDS("the cells of records in a log"),
+    LEADER("the word that marks a leader"),
+    FOLLOWER("the word that marks a follower"),
+    ISR("the frame around the in-sync replicas, or the marks on them"),
+    COPY_LINE("the line from a leader to a follower"),
+    BEHIND("how many records a follower lacks"),
+    BARRIER("a request or an answer that is held, cut or lost"),
+    ANSWER("what a broker answered to a producer"),
+    HIGH_WATERMARK("the line of the high watermark"),
+    LAST_STABLE_OFFSET("the line of the last stable offset"),
+    COMMITTED("the flag at a group's committed offset"),
+    POSITION("where a consumer reads next"),
+    LAG("the bracket at the records that wait for a group"),
+    READ("the marks at records that were read"),
+    SKIPPED("the word at records that a group skipped"),
+    TWICE("the word at records that were read or stored twice"),
+    LOST("the word at acknowledged records that are lost"),
+    DELETED("records that a log deleted"),
+    ABORTED("the word at records of an aborted transaction"),
+    OUT_OF_DATE("records whose key has a newer record"),
+    SENT_AGAIN("the word at records that a producer sent again"),
+    ORDER("the numbers that show the order of sending or of reading"),
+    SEGMENT("the boxes of full segments"),
+    ACTIVE_SEGMENT("the box of the active segment"),
+    STATE("the state of a client or a broker, such as paused or killed"),
+    NOTE("what a producer believes: the leader, or the partition of each key"),
+    NAME_TAG("a group.instance.id or transactional.id"),
+    COUNTDOWN("the time until a session, lag or poll time-out"),
+    MAJORITY("the frame around the controllers"),
+    REPLICA_LIST("the list of a partition's replicas");
+
+    private final String meaning;
+
+    Sign(String meaning) {
+        this.meaning = meaning;
+    }
+
+    /// The sign as a lesson file names it: `high-watermark`.
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// For the guide and for messages to the author of a lesson.
+    public String meaning() {
+        return meaning;
+    }
+
+    public static List<String> words() {
+        return Arrays.stream(values()).map(Sign::word).toList();
+    }
+
+    public static Optional<Sign> called(String word) {
+        return Arrays.stream(values()).filter(each -> each.word().equals(word)).findFirst();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.ReferenceModel;
+import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.theme.Ink;
+
+import javafx.scene.input.MouseEvent;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Gives each phrase the colour of its element, and lights the phrase when the mouse is on that
+/// element. On the JavaFX thread.
+final class ReferenceLights {
+    private final LessonModel lesson;
+    private final ReferenceModel references;
+    private final DrawingView stage;
+
+    ReferenceLights(LessonModel lesson, DrawingView stage) {
+        this.lesson = lesson;
+        this.references = lesson.references();
+        this.stage = stage;
+        stage.addEventHandler(MouseEvent.MOUSE_MOVED, this::light);
+        stage.addEventHandler(MouseEvent.MOUSE_EXITED, event -> references.litProperty().set(null));
+    }
+
+    private void light(MouseEvent event) {
+        List<DrawnElement> elements = stage.drawing().elements();
+        references
+                .litProperty()
+                .set(
+                        NamedElements.at(
+                                event.getX(), event.getY(), lesson.shownReferences(), elements));
+    }
+
+    /// The stage was drawn again. A phrase keeps its colour while its element is missing.
+    void update() {
+        Map<Reference, Ink> before = references.inksProperty().get();
+        Map<Reference, Ink> inks = new HashMap<>();
+        for (Reference each : references.allProperty().get()) {
+            NamedElements named = NamedElements.of(each, stage.drawing().elements());
+            inks.put(
+                    each,
+                    named.elements().isEmpty() ? before.getOrDefault(each, Ink.TEXT) : named.ink());
+        }
+        if (!inks.equals(before)) {
+            references.inksProperty().set(inks);
+        }
+    }
+}

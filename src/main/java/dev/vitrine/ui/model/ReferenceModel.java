@@ -1,0 +1,46 @@
+package dev.vitrine.ui.model;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.ui.theme.Ink;
+
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+
+/// What the texts of a step refer to. It connects the strip of text with the stage.
+public final class ReferenceModel {
+    private final ObjectProperty<List<Reference>> all =
+            new SimpleObjectProperty<>(this, "all", List.of());
+    private final ObjectProperty<Map<Reference, Ink>> inks =
+            new SimpleObjectProperty<>(this, "inks", Map.of());
+    private final ObjectProperty<@Nullable Reference> lit = new SimpleObjectProperty<>(this, "lit");
+
+    /// Those of all texts of the step.
+    public ObjectProperty<List<Reference>> allProperty() {
+        return all;
+    }
+
+    /// The colours that the stage has for them.
+    public ObjectProperty<Map<Reference, Ink>> inksProperty() {
+        return inks;
+    }
+
+    /// The one that the mouse is on, in the text or on the stage; null for none.
+    public ObjectProperty<@Nullable Reference> litProperty() {
+        return lit;
+    }
+
+    /// Those of one text.
+    public List<Reference> in(String text) {
+        return all.get().stream().filter(each -> each.text().equals(text)).toList();
+    }
+
+    void clear() {
+        lit.set(null);
+        all.set(List.of());
+    }
+}

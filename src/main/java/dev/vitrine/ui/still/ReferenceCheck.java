@@ -1,0 +1,89 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.still.LessonScreenshots.Format;
+import dev.vitrine.ui.theme.Theme;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Checks that the stage shows what a text refers to, at each moment at which the student reads
+/// that text.
+public final class ReferenceCheck extends StillLesson {
+    private static final Format LAPTOP = new Format(1_280, 720, Theme.LIGHT, false);
+    private static final Format PROJECTOR = new Format(1_280, 720, Theme.LIGHT, true);
+
+    private final String where;
+    private final Consumer<String> unseen;
+
+    private ReferenceCheck(
+            Audience next,
+            Player player,
+            SnapshotFeed feed,
+            LessonLibrary library,
+            Format format,
+            Consumer<String> unseen) {
+        super(next, player, feed, library, format);
+        this.where =
+                format.isLecture()
+                        ? "on a projector"
+                        : "at " + format.width() + "x" + format.height();
+        this.unseen = unseen;
+    }
+
+    /// Plays a lesson, and checks it on a small laptop and on a projector.
+    ///
+    /// @param feed has all events of the player's cluster
+    /// @param library in the language of the lesson
+    /// @param unseen gets a sentence for each reference that fails
+    public static Outcome play(
+            Player player,
+            Audience audience,
+            SnapshotFeed feed,
+            LessonLibrary library,
+            Consumer<String> unseen)
+            throws InterruptedException {
+        try (StillLesson projector =
+                        new ReferenceCheck(audience, player, feed, library, PROJECTOR, unseen);
+                StillLesson laptop =
+                        new ReferenceCheck(projector, player, feed, library, LAPTOP, unseen)) {
+            return player.play(laptop);
+        }
+    }
+
+    @Override
+    void lookAt(String name, StillWindow window) {
+        HeadlessDrawing.of(() -> problems(name, window)).forEach(unseen);
+    }
+
+    private List<String> problems(String name, StillWindow window) {
+        DrawingView stage = window.stage();
+        Box visible = new Box(0, 0, stage.getWidth(), stage.getHeight());
+        double scale = stage.getLocalToSceneTransform().getMxx();
+        List<String> problems = new ArrayList<>();
+        for (Reference each : window.model().shownReferences()) {
+            NamedElements.of(each, stage.drawing().elements())
+                    .problem(visible, scale)
+                    .ifPresent(problem ->
+                            problems.add(
+                                    "Step %s refers to \"%s\" (%s), but %s %s."
+                                            .formatted(
+                                                    name,
+                                                    each.phrase(),
+                                                    each.address(),
+                                                    where,
+                                                    problem)));
+        }
+        return problems;
+    }
+}

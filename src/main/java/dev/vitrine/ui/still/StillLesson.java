@@ -1,0 +1,226 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Guidance;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Chapter;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.DilatableClock;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.ForwardingAudience;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.player.Turn;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.course.LessonPlay;
+import dev.vitrine.ui.course.Pacing;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Prompt;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/// Fills a [StillWindow] with a lesson, and looks at it wherever the lesson would wait for its
+/// student. Nobody answers.
+///
+/// | name | what the student sees in step 2.3 |
+/// |---|---|
+/// | `2.3-ask` | the question with its answers |
+/// | `2.3-before` | the sentence, or the turn, before the step acts |
+/// | `2.3` | the result |
+public abstract class StillLesson extends ForwardingAudience implements AutoCloseable {
+    private final Audience next;
+    private final boolean isChallenge;
+    private final StillSnapshots snapshots;
+    private final DilatableClock clock;
+    private final StillWindow window;
+    private final LessonModel model;
+
+    /// Fills the model as in the window. It gets no call that waits for the student.
+    private final LessonPlay play;
+
+    private String step = "";
+
+    /// The state after the last step, which the next one shows until it acts.
+    private Snapshot shown = Snapshot.EMPTY;
+
+    /// Whether that state differs from run to run.
+    private boolean varies;
+
+    /// @param next gets all calls, too
+    /// @param feed has all events of the player's cluster
+    /// @param library in the language of the lesson
+    StillLesson(
+            Audience next,
+            Player player,
+            SnapshotFeed feed,
+            LessonLibrary library,
+            LessonScreenshots.Format format) {
+        Lesson lesson = player.lesson();
+        this.next = next;
+        this.isChallenge = lesson.isChallenge();
+        this.snapshots = new StillSnapshots(player, feed);
+        this.clock = player.run().cluster().clock();
+        this.window = HeadlessDrawing.of(() -> new StillWindow(player, library, format));
+        this.model = window.model();
+        this.play =
+                HeadlessDrawing.of(() -> {
+                    model.challenge().begin(lesson, false);
+                    return new LessonPlay(
+                            lesson,
+                            model,
+                            feed::now,
+                            HeadlessDrawing::run,
+                            window::follow,
+                            Pacing.NONE);
+                });
+    }
+
+    @Override
+    public Audience next() {
+        return next;
+    }
+
+    /// The window shows one of the moments. On the player's thread.
+    abstract void lookAt(String name, StillWindow shownIn);
+
+    private void look(Guidance after) {
+        varies = snapshots.varies(after);
+        shown = snapshots.next(varies);
+    }
+
+    /// The cluster's time stands still meanwhile, so that a slow computer causes no timeouts.
+    private void take(String name) {
+        boolean wasPaused = clock.isPaused();
+        clock.pause();
+        try {
+            HeadlessDrawing.run(() -> window.show(shown, varies));
+            lookAt(name, window);
+        } finally {
+            if (!wasPaused) {
+                clock.resume();
+            }
+        }
+    }
+
+    private void take(String name, Prompt prompt) {
+        play.show(() -> model.promptProperty().set(prompt));
+        take(name);
+    }
+
+    @Override
+    public void onReady() {
+        super.onReady();
+        look(Guidance.NONE);
+    }
+
+    @Override
+    public void onTest(Map<String, String> values) {
+        super.onTest(values);
+        play.show(() -> {
+            model.challenge().valuesProperty().set(values);
+            model.challenge().beginTest();
+        });
+    }
+
+    @Override
+    public void onChapter(int number, Chapter chapter) {
+        super.onChapter(number, chapter);
+        play.onChapter(number, chapter);
+    }
+
+    @Override
+    public void onStep(String number, Step begun) {
+        super.onStep(number, begun);
+        step = number;
+        if (!isChallenge) {
+            play.onStep(number, begun);
+        }
+    }
+
+    @Override
+    public void onReferences(List<Reference> references) {
+        super.onReferences(references);
+        play.onReferences(references);
+    }
+
+    @Override
+    public void onNarration(String words) {
+        super.onNarration(words);
+        play.onNarration(words);
+        play.show(() -> model.challenge().eventProperty().set(words));
+    }
+
+    @Override
+    public void onLook(ViewDirective.Resolved directive) {
+        super.onLook(directive);
+        play.onLook(directive);
+    }
+
+    @Override
+    public OptionalLong awaitAnswer(Question question) throws InterruptedException {
+        play.show(() -> play.ask(question));
+        take(step + "-ask");
+        return super.awaitAnswer(question);
+    }
+
+    @Override
+    public void awaitShow() throws InterruptedException {
+        if (!isChallenge) {
+            take(step + "-before", Prompt.SHOW);
+        }
+        super.awaitShow();
+    }
+
+    @Override
+    public CompletableFuture<Void> onTurn(Turn turn) {
+        play.show(() -> model.turnProperty().set(turn));
+        take(step + "-before", Prompt.TURN);
+        return super.onTurn(turn);
+    }
+
+    @Override
+    public void onTurnProgress(List<Action> open) {
+        super.onTurnProgress(open);
+        play.onTurnProgress(open);
+    }
+
+    @Override
+    public void onVerdict(AnswerResult verdict) {
+        super.onVerdict(verdict);
+        play.onVerdict(verdict);
+    }
+
+    @Override
+    public void onFact(FactResult result) {
+        super.onFact(result);
+        play.show(() -> model.challenge().show(result));
+    }
+
+    @Override
+    public void onExplanation(String words) {
+        super.onExplanation(words);
+        play.explain(words);
+    }
+
+    @Override
+    public void onStepDone(String number, Step done, Snapshot snapshot) {
+        super.onStepDone(number, done, snapshot);
+        look(done.guidance());
+        take(number, Prompt.CONTINUE);
+    }
+
+    @Override
+    public void close() {
+        HeadlessDrawing.run(window::close);
+    }
+}

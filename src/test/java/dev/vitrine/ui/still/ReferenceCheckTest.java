@@ -1,0 +1,93 @@
+package dev.vitrine.ui.still;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.text.BackToEnglish;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The stage shows what the texts of the shipped lessons refer to. `-Dlessons=epochs,racks` selects
+/// lessons.
+@Tag("slow")
+@ExtendWith(BackToEnglish.class)
+final class ReferenceCheckTest {
+    private static final Path SCENARIOS = Path.of("scenarios");
+
+    private static Stream<Lesson> lessons(LessonLibrary library) {
+        List<String> wanted = List.of(System.getProperty("lessons", "").split(","));
+        return Stream.concat(library.files().stream(), Stream.of(SCENARIOS.resolve("welcome.json")))
+                .map(library::open)
+                .filter(lesson -> wanted.contains("") || wanted.contains(lesson.id()))
+                .filter(Lesson::hasReferences);
+    }
+
+    /// In German, because its texts are longer and leave the stage less room.
+    @TestFactory
+    Stream<DynamicTest> stageShowsEachReference() {
+        LessonLibrary library = new LessonLibrary(SCENARIOS, "de");
+        return lessons(library)
+                .map(lesson -> DynamicTest.dynamicTest(lesson.id(), () -> check(lesson, library)));
+    }
+
+    /// So the check above holds for English, too.
+    @TestFactory
+    Stream<DynamicTest> germanRefersToTheSameElements() {
+        LessonLibrary german = new LessonLibrary(SCENARIOS, "de");
+        return lessons(new LessonLibrary(SCENARIOS, "en"))
+                .map(lesson ->
+                        DynamicTest.dynamicTest(
+                                lesson.id(),
+                                () ->
+                                        assertThat(
+                                                        addresses(
+                                                                german.open(
+                                                                        SCENARIOS.resolve(
+                                                                                lesson.id()
+                                                                                        + ".json"))))
+                                                .isEqualTo(addresses(lesson))));
+    }
+
+    private static List<List<String>> addresses(Lesson lesson) {
+        return lesson.chapters().stream()
+                .flatMap(chapter -> chapter.steps().stream())
+                .map(step ->
+                        step.guidance().references().stream()
+                                .map(each -> each.isResult() + " " + each.address())
+                                .sorted()
+                                .toList())
+                .toList();
+    }
+
+    private static void check(Lesson lesson, LessonLibrary library) throws InterruptedException {
+        HeadlessDrawing.start();
+        List<String> unseen = new ArrayList<>();
+        EventHub hub = new EventHub();
+        try (SnapshotFeed feed = new SnapshotFeed(hub);
+                Player player =
+                        Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
+            player.setHurrying(true);
+            Outcome outcome =
+                    ReferenceCheck.play(player, new Audience() {}, feed, library, unseen::add);
+            assertThat(outcome.broken()).isEmpty();
+            assertThat(outcome.wrong()).isEmpty();
+        }
+        assertThat(unseen).isEmpty();
+    }
+}
