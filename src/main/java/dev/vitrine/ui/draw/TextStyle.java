@@ -4,6 +4,8 @@ import dev.vitrine.ui.theme.Typeface;
 
 /// The sizes of type on the stage, in pixels at 100 %. None is below 11.
 public enum TextStyle {
+    DISPLAY(Typeface.SEMIBOLD, 18),
+    HEADING(Typeface.SEMIBOLD, 16),
     TITLE(Typeface.SEMIBOLD, 14),
     NAME(Typeface.SEMIBOLD, 13),
     BODY(Typeface.REGULAR, 12),

@@ -46,6 +46,7 @@ final class PictureView extends Region {
         getStyleClass().add("v-stage");
         setMouseTransparent(true);
         layout.choose(picture.level());
+        layout.keepCompact();
         layout.setOptions(picture.options());
         stage.setFocusTraversable(false);
         stage.setTravelMs(0);

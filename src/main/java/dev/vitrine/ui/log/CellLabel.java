@@ -1,9 +1,12 @@
 package dev.vitrine.ui.log;
 
+import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 
-/// The text on the cell of a record: all of it, if need be in thinner letters, or else its
+import java.util.List;
+
+/// The text on the cell of a record: all of it, if need be in smaller letters, or else its
 /// beginning with an ellipsis. It never ends inside a number, because the rest would read as
 /// another number.
 public record CellLabel(String text, TextStyle style) {
@@ -14,6 +17,31 @@ public record CellLabel(String text, TextStyle style) {
 
     /// No cell has room for more.
     private static final int CHARS_MAX = 24;
+
+    /// The letters of large cells, largest first.
+    private static final List<TextStyle> LARGE =
+            List.of(TextStyle.DISPLAY, TextStyle.HEADING, TextStyle.TITLE, TextStyle.STRONG);
+
+    /// A cell is so many times as wide and as high as the size of its letters. So the short names
+    /// of a row all have the same size.
+    private static final double WIDTH_IN_LETTERS = 3.1;
+
+    private static final double HEIGHT_IN_LETTERS = 1.9;
+
+    /// Large letters leave this much free at both sides together.
+    private static final double AIR = 6;
+
+    /// The label in the largest letters that suit a cell.
+    static CellLabel of(String whole, Box cell, TextMeasure measure) {
+        for (TextStyle style : LARGE) {
+            if (style.size() * WIDTH_IN_LETTERS <= cell.width()
+                    && style.size() * HEIGHT_IN_LETTERS <= cell.height()
+                    && measure.width(whole, style) + AIR <= cell.width()) {
+                return new CellLabel(whole, style);
+            }
+        }
+        return of(whole, cell.width(), measure);
+    }
 
     static CellLabel of(String whole, double width, TextMeasure measure) {
         if (measure.width(whole, TextStyle.SMALL_STRONG) <= width) {

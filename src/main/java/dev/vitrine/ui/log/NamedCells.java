@@ -95,8 +95,8 @@ record NamedCells(LogTrack track, ReplicaRole role) {
         Tint on = track.on();
         add(new Shape.Cells(box, box.width(), 1, Shape.Look.HATCHED, Tint.of(Ink.DANGER), on));
         if (hasText(cell, box)) {
-            double top = box.centreY() - TEXT_HEIGHT / 2;
-            Box line = new Box(box.x() + 1, top, box.width() - 2, TEXT_HEIGHT);
+            double height = Math.max(TEXT_HEIGHT, Math.floor(box.height() * 0.55));
+            Box line = new Box(box.x() + 1, box.centreY() - height / 2, box.width() - 2, height);
             add(new Shape.Plate(line, 0, on, null, 0, Shape.Dash.SOLID));
             text(cell, box, Ink.MUTED, on);
         }
@@ -126,7 +126,7 @@ record NamedCells(LogTrack track, ReplicaRole role) {
     private void text(Cell cell, Box box, Ink ink, Tint on) {
         if (hasText(cell, box)) {
             DrawingBuilder drawing = track.drawing();
-            CellLabel label = CellLabel.of(cell.text(), box.width(), drawing::width);
+            CellLabel label = CellLabel.of(cell.text(), box, drawing::width);
             drawing.labelCentred(
                     box.centreX(), box.centreY(), label.text(), label.style(), Tint.of(ink), on);
         }

@@ -49,6 +49,9 @@ final class CardHeader {
     /// Narrower cards leave out a button whose action is also in the inspector.
     private static final double THREE_BUTTONS = 300;
 
+    /// From this width on, a card in a lesson has a larger name and role.
+    private static final double LARGE_FROM = 460;
+
     private static final Set<NodeState> BAD =
             EnumSet.of(
                     NodeState.KILLED,
@@ -113,8 +116,9 @@ final class CardHeader {
                         : Ink.DANGER;
         double lightX = card.x() + padding + 4;
         String words = say(node.broker() ? "Broker %s" : "Controller %s", node.id());
+        TextStyle style = isLarge() ? TextStyle.DISPLAY : TextStyle.TITLE;
         return new Name(
-                drawing.line(lightX + 13, firstY, words, TextStyle.TITLE, Tint.of(Ink.TEXT), on),
+                drawing.line(lightX + 13, firstY, words, style, Tint.of(Ink.TEXT), on),
                 new Shape.Dot(
                         lightX,
                         firstY,
@@ -122,6 +126,10 @@ final class CardHeader {
                         Tint.of(light),
                         Tint.mix(light, 0.22, on.ink()),
                         HALO));
+    }
+
+    private boolean isLarge() {
+        return options().isLesson() && card.width() >= LARGE_FROM;
     }
 
     Name name() {
@@ -200,7 +208,7 @@ final class CardHeader {
             // That it is down says enough.
             return;
         }
-        RoleWord role = RoleWord.of(content, node, here.getFirst(), on);
+        RoleWord role = RoleWord.of(content, node, here.getFirst(), on).sized(isLarge());
         if (role.isExplained(options()) && hasRoom(role.width(drawing))) {
             x = role.draw(drawing, x, y, node, here.getFirst().id()) + GAP;
         }

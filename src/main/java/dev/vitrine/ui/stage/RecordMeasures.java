@@ -11,6 +11,7 @@ import dev.vitrine.ui.log.Detail;
 import dev.vitrine.ui.log.MarkNames;
 import dev.vitrine.ui.log.Truncation;
 
+import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -43,6 +44,29 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
     static final double CELL_MIN = 17;
     static final double CELL_MAX = 28;
 
+    /// In lessons cells grow with the room, up to this height.
+    static final double LARGE_MAX = 56;
+
+    /// What a row may have beyond its largest cells: for a larger title, and free room below.
+    static final double AIR_MAX = 24;
+
+    private static final double LARGE_PITCH_MAX = 80 + GAP;
+
+    /// A cell is at most this much higher than its pitch.
+    private static final double SLIMMEST = 1.1;
+
+    private static final double LARGE_TITLE = 28;
+
+    /// With this much room for the cells the title takes some of it.
+    private static final double LARGE_TITLE_FROM = 48;
+
+    /// A row of a lesson has one of these numbers of places, so that cells seldom change their
+    /// width.
+    private static final List<Integer> PLACES = List.of(8, 11, 13, 16, 19);
+
+    /// The places after the last record for words about replicas.
+    private static final int FREE_FOR_WORDS = 3;
+
     /// Up to this number of records the cells keep their width. Then they get narrower, record by
     /// record, so that most names still fit.
     private static final int FEW_RECORDS = 15;
@@ -66,15 +90,56 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
     }
 
     static RecordMeasures of(TextMeasure measure, StageContent content, StageGeometry geometry) {
-        long last = 0;
-        long most = FEW_RECORDS;
-        for (PartitionView partition : content.partitions()) {
-            last = Math.max(last, LogScroll.end(partition));
-            long reach = Truncation.reach(partition, content.nowMs());
-            most = Math.max(most, reach - first(partition, RECORDS));
+        double width = width(geometry);
+        double pitch = narrowPitch(measure, content, width);
+        double room = Math.floor(geometry.pitch() - around(content));
+        double title = title(content);
+        double highest = CELL_MAX;
+        if (geometry.grows()) {
+            pitch = Math.max(pitch, widePitch(content, width));
+            highest = StageGeometry.clamp(Math.floor(pitch * SLIMMEST), CELL_MAX, LARGE_MAX);
+            if (title > 0 && room >= LARGE_TITLE_FROM) {
+                room -= LARGE_TITLE - title;
+                title = LARGE_TITLE;
+            }
         }
-        double height = Math.floor(geometry.pitch() - around(content));
-        double width = geometry.cards().getFirst().width() - 2 * PADDING + GAP;
+        int cells = (int) Math.clamp(Math.floor(width / pitch), 1, RECORDS);
+        return new RecordMeasures(
+                title, StageGeometry.clamp(room, CELL_MIN, highest), cells, pitch);
+    }
+
+    /// Whether the cards are wide enough for [#CELLS_MIN] named cells.
+    static boolean hasRoom(TextMeasure measure, StageContent content, StageGeometry geometry) {
+        double width = width(geometry);
+        return width / narrowPitch(measure, content, width) >= CELLS_MIN;
+    }
+
+    private static double width(StageGeometry geometry) {
+        return geometry.cards().getFirst().width() - 2 * PADDING + GAP;
+    }
+
+    /// The columns that the longest log takes.
+    private static long columns(StageContent content) {
+        return content.partitions().stream()
+                .mapToLong(each -> Truncation.reach(each, content.nowMs()) - first(each, RECORDS))
+                .max()
+                .orElse(0);
+    }
+
+    /// The pitch for a short log, with free places after it; 0 for a long log.
+    private static double widePitch(StageContent content, double width) {
+        long needed = columns(content) + (content.brokers().size() > 1 ? FREE_FOR_WORDS : 1);
+        return PLACES.stream()
+                .filter(places -> places >= needed)
+                .findFirst()
+                .map(places -> Math.min(LARGE_PITCH_MAX, Math.floor(width / places)))
+                .orElse(0.0);
+    }
+
+    /// The pitch at which as many records as possible keep their names.
+    private static double narrowPitch(TextMeasure measure, StageContent content, double width) {
+        long last = content.partitions().stream().mapToLong(LogScroll::end).max().orElse(0);
+        long most = Math.max(FEW_RECORDS, columns(content));
         double offset = measure.width(NumberFormats.grouped(last), TextStyle.MONO) + OFFSET_AIR;
         double least = Math.max(PITCH_MIN, Math.ceil(offset));
         if (most > RECORDS) {
@@ -83,10 +148,7 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
             least = Math.max(least, Math.min(Math.ceil(textWidth(measure, content)) + GAP, widest));
         }
         double wanted = Math.floor(width / Math.min(most, RECORDS));
-        double pitch = StageGeometry.clamp(wanted, least, Math.max(least, PITCH_MAX));
-        int cells = (int) Math.clamp(Math.floor(width / pitch), 1, RECORDS);
-        return new RecordMeasures(
-                title(content), StageGeometry.clamp(height, CELL_MIN, CELL_MAX), cells, pitch);
+        return StageGeometry.clamp(wanted, least, Math.max(least, PITCH_MAX));
     }
 
     /// The widest key or record number of the producers. Unlike the records that are shown, they do
@@ -116,6 +178,10 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
     /// The first offset to show. Deleted records keep their place as long as there is room.
     static long first(PartitionView partition, int cells) {
         return LogScroll.end(partition) <= cells ? 0 : LogScroll.start(partition);
+    }
+
+    boolean hasLargeTitle() {
+        return title >= LARGE_TITLE;
     }
 
     double cellWidth() {

@@ -87,8 +87,10 @@ final class RecordRows {
     private void title(NodeView node, PartitionView partition, double x, double y, Tint on) {
         TopicPartition id = partition.id();
         Ink ink = node.isUp() ? Ink.TEXT : Ink.DEAD_TEXT;
-        double end = drawing.label(x, y, content.name(id), TextStyle.STRONG, ink, on);
-        RoleWord role = RoleWord.of(content, node, partition, on);
+        boolean isLarge = measures.hasLargeTitle();
+        TextStyle style = isLarge ? TextStyle.HEADING : TextStyle.STRONG;
+        double end = drawing.label(x, y, content.name(id), style, ink, on);
+        RoleWord role = RoleWord.of(content, node, partition, on).sized(isLarge);
         if (role.isExplained(content.options())) {
             role.draw(drawing, end + ROLE_GAP, y, node, id);
         }

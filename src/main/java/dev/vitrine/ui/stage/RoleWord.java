@@ -18,8 +18,14 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 /// A replica's role as a word: `leader` or `follower`.
-record RoleWord(Term term, String text, Ink ink, Tint fill, Tint edge, Shape.Dash dash) {
+record RoleWord(
+        Term term, String text, Ink ink, Tint fill, Tint edge, Shape.Dash dash, boolean isLarge) {
     private static final double HEIGHT = 17;
+    private static final double LARGE_HEIGHT = 21;
+
+    private RoleWord(Term term, String text, Ink ink, Tint fill, Tint edge, Shape.Dash dash) {
+        this(term, text, ink, fill, edge, dash, false);
+    }
 
     static RoleWord of(StageContent content, NodeView node, PartitionView partition, Tint on) {
         ReplicaRole role = ReplicaRole.of(node, partition);
@@ -46,20 +52,27 @@ record RoleWord(Term term, String text, Ink ink, Tint fill, Tint edge, Shape.Das
         };
     }
 
+    RoleWord sized(boolean large) {
+        return new RoleWord(term, text, ink, fill, edge, dash, large);
+    }
+
+    private TextStyle style() {
+        return isLarge ? TextStyle.NAME : TextStyle.SMALL_STRONG;
+    }
+
     boolean isExplained(StageOptions options) {
         return options.explains(term);
     }
 
     double width(DrawingBuilder drawing) {
-        return drawing.badgeWidth(text, TextStyle.SMALL_STRONG);
+        return drawing.badgeWidth(text, style());
     }
 
     /// @return its right end
     double draw(
             DrawingBuilder drawing, double x, double centreY, NodeView node, TopicPartition id) {
-        Box box =
-                drawing.badge(
-                        x, centreY, HEIGHT, text, TextStyle.SMALL_STRONG, ink, fill, edge, dash);
+        double height = isLarge ? LARGE_HEIGHT : HEIGHT;
+        Box box = drawing.badge(x, centreY, height, text, style(), ink, fill, edge, dash);
         drawing.add(
                 new DrawnElement(
                         "role-" + id + "@" + node.id(),

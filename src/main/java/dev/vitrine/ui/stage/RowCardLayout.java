@@ -19,7 +19,7 @@ import java.util.List;
 /// @param widthMin the narrowest cards side by side, so that a log fits into a row
 /// @param roomy whether a row or two may be as high as [#PITCH_ROOMY]
 /// @param rowsMin how many rows a card has at least; the stage scrolls if they do not fit
-/// @param isLow whether headers and gaps are as low as possible
+/// @param air how high headers and gaps are
 record RowCardLayout(
         double pitchMax,
         double pitchGood,
@@ -28,7 +28,20 @@ record RowCardLayout(
         double widthMin,
         boolean roomy,
         int rowsMin,
-        boolean isLow) {
+        Air air) {
+    /// @param header the highest header
+    /// @param gap the least room between cards of one column
+    private record Air(double header, double gap) {
+        /// The buttons in the header need that much.
+        static final Air LOW = new Air(34, 12);
+
+        static final Air USUAL = new Air(42, 22);
+        static final Air WIDE = new Air(42, 28);
+
+        /// For a single card.
+        static final Air ALONE = new Air(52, 0);
+    }
+
     /// The height of rows with one or two partitions: the first lessons, readable from the back of
     /// a lecture hall.
     static final double PITCH_ROOMY = 48;
@@ -43,27 +56,30 @@ record RowCardLayout(
     private static final int RECORD_ROWS_MIN = 6;
 
     private static final RowCardLayout LANES =
-            new RowCardLayout(28, 22, 16, 3, 250, true, ROWS_MIN, false);
+            new RowCardLayout(28, 22, 16, 3, 250, true, ROWS_MIN, Air.USUAL);
     private static final RowCardLayout ROWS =
-            new RowCardLayout(18, 16, 14, 5, CARD_WIDTH_MIN, false, ROWS_MIN, false);
+            new RowCardLayout(18, 16, 14, 5, CARD_WIDTH_MIN, false, ROWS_MIN, Air.USUAL);
     private static final double RECORDS_WIDTH_MIN = 320;
     private static final int ROOMY_ROWS_MAX = 2;
     private static final double GAP_MAX = 56;
     private static final double SECOND_LINE = 20;
-
-    /// The buttons in the header need that much.
-    private static final double HEADER_LOW = 34;
 
     static Cards of(ZoomLevel level, Box brokers, Load load) {
         if (level == ZoomLevel.LANES) {
             return LANES.cards(brokers, load);
         }
         if (level == ZoomLevel.RECORDS) {
-            Cards cards = records(load, false).cards(brokers, load);
+            if (load.grows()) {
+                Cards large = large(load).cards(brokers, load);
+                if (isWithin(brokers, large) && large.fitting() >= load.rows()) {
+                    return large;
+                }
+            }
+            Cards cards = records(load, Air.USUAL).cards(brokers, load);
             if (isWithin(brokers, cards)) {
                 return cards;
             }
-            Cards low = records(load, true).cards(brokers, load);
+            Cards low = records(load, Air.LOW).cards(brokers, load);
             return isWithin(brokers, low) ? low : cards;
         }
         Cards cards = ROWS.cards(brokers, load);
@@ -77,11 +93,18 @@ record RowCardLayout(
         return low.fitting() >= load.rows() ? low : cards;
     }
 
-    private static RowCardLayout records(Load load, boolean isLow) {
+    private static RowCardLayout records(Load load, Air air) {
         double min = load.aroundCells() + RecordMeasures.CELL_MIN;
         double max = load.aroundCells() + RecordMeasures.CELL_MAX;
-        return new RowCardLayout(
-                max, min, min, 3, RECORDS_WIDTH_MIN, false, RECORD_ROWS_MIN, isLow);
+        return new RowCardLayout(max, min, min, 3, RECORDS_WIDTH_MIN, false, RECORD_ROWS_MIN, air);
+    }
+
+    /// One column of cards whose cells are higher than [RecordMeasures#CELL_MAX].
+    private static RowCardLayout large(Load load) {
+        double min = load.aroundCells() + RecordMeasures.CELL_MAX;
+        double max = load.aroundCells() + RecordMeasures.LARGE_MAX + RecordMeasures.AIR_MAX;
+        Air air = load.brokers() == 1 && load.rows() <= ROOMY_ROWS_MAX ? Air.ALONE : Air.WIDE;
+        return new RowCardLayout(max, min, min, 1, RECORDS_WIDTH_MIN, false, RECORD_ROWS_MIN, air);
     }
 
     private static boolean isWithin(Box brokers, Cards cards) {
@@ -167,7 +190,7 @@ record RowCardLayout(
     }
 
     private Header header(double pitch, double cardWidth) {
-        double line = Math.round(clamp(pitch * 1.6, 30, isLow ? HEADER_LOW : 42));
+        double line = Math.round(clamp(pitch * 1.6, 30, air.header()));
         return cardWidth >= Header.NARROW
                 ? Header.ofOneLine(line)
                 : new Header(line + SECOND_LINE, line / 2, line + SECOND_LINE / 2 - 3);
@@ -178,6 +201,6 @@ record RowCardLayout(
     }
 
     private double gap(int cardRows, int columns) {
-        return isLow || cardRows > 3 || columns > 1 ? 12 : 22;
+        return cardRows > 3 || columns > 1 ? Air.LOW.gap() : air.gap();
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 /// @param glyphsInLine the number of glyphs side by side; 1 for rows
 /// @param fitting the number of rows or glyphs that fit into a card
 /// @param footHeight of a card's line for internal topics; 0 for none
+/// @param grows whether cells get larger where there is room
 record StageGeometry(
         ZoomLevel level,
         Box clients,
@@ -28,7 +29,8 @@ record StageGeometry(
         double pitch,
         int glyphsInLine,
         int fitting,
-        double footHeight) {
+        double footHeight,
+        boolean grows) {
     private static final double TOP = 18;
     private static final double LEGEND_HEIGHT = 32;
 
@@ -43,13 +45,34 @@ record StageGeometry(
 
     private static final double GROUPS = 198;
 
+    /// Beside the cards of several brokers, for what goes from one to another.
+    private static final double BESIDE_BROKERS = 150;
+
+    /// The side columns that take room. In a lesson a column without clients leaves its room to the
+    /// brokers.
+    record Sides(boolean hasLeft, boolean hasRight) {
+        static final Sides BOTH = new Sides(true, true);
+    }
+
     /// How much there is to place.
     ///
     /// @param brokers cards
     /// @param rows partitions on the fullest card
     /// @param withFoot whether cards have a last row for internal topics
     /// @param aroundCells the height of a row without its cells at [ZoomLevel#RECORDS]
-    record Load(int brokers, int rows, boolean withFoot, double aroundCells) {
+    /// @param grows whether cells get larger where there is room
+    record Load(
+            int brokers,
+            int rows,
+            boolean withFoot,
+            double aroundCells,
+            Sides sides,
+            boolean grows) {
+        /// With both side columns, and with small cells.
+        Load(int brokers, int rows, boolean withFoot, double aroundCells) {
+            this(brokers, rows, withFoot, aroundCells, Sides.BOTH, false);
+        }
+
         Load {
             brokers = Math.max(1, brokers);
             rows = Math.max(1, rows);
@@ -91,6 +114,15 @@ record StageGeometry(
         double right = Math.round(many ? clamp(width * 0.15, 156, 260) : side(width, 0.19, GROUPS));
         double gapLeft = Math.round(clamp(many ? width * 0.05 : width * 0.105 - 36, 36, 150));
         double gapRight = Math.round(clamp(many ? width * 0.045 : width * 0.09 - 30, 34, 130));
+        if (!load.sides().hasLeft()) {
+            left = 0;
+            gapLeft = load.brokers() > 1 ? gapLeft : 0;
+        }
+        if (!load.sides().hasRight()) {
+            gapRight = load.brokers() > 1 ? Math.min(BESIDE_BROKERS, gapRight + right / 2) : 0;
+            gapRight = Math.round(gapRight);
+            right = 0;
+        }
         double brokersX = Math.round(margin) + left + gapLeft;
         double groupsX = Math.round(width - margin) - right;
         double bodyHeight = Math.max(100, height - TOP - LEGEND_HEIGHT);
@@ -114,7 +146,8 @@ record StageGeometry(
                 cards.pitch(),
                 cards.glyphsInLine(),
                 cards.fitting(),
-                cards.footHeight());
+                cards.footHeight(),
+                load.grows());
     }
 
     /// The width of a side column: a share of the stage, and more in a small window.

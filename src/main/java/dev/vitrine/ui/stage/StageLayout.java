@@ -37,6 +37,7 @@ public final class StageLayout implements DrawingSource {
     private RecordContents contents = RecordContents.NONE;
     private long drawnContents;
     private boolean isWaiting;
+    private boolean isCompact;
     private @Nullable ZoomLevel chosen;
     private Runnable onZoom = () -> {};
     private ZoomLevel shown = ZoomLevel.LANES;
@@ -119,6 +120,12 @@ public final class StageLayout implements DrawingSource {
     /// @param received what the consumers of a lesson received
     public void setReceived(ReceivedRecords received) {
         this.received = received;
+    }
+
+    /// Keeps the cells of a lesson small, for a picture that shows only a part of the stage.
+    public void keepCompact() {
+        isCompact = true;
+        forget();
     }
 
     /// Zooms in, or out for a negative step.
@@ -277,7 +284,7 @@ public final class StageLayout implements DrawingSource {
     /// The closest level at which everything fits; the matrix if it fits at none. Only lessons take
     /// [ZoomLevel#RECORDS] by themselves: their logs are short. When the user explores, logs grow
     /// out of it soon, and the level would change without a reason that he sees.
-    private static StageGeometry nearest(
+    private StageGeometry nearest(
             DrawingInput input,
             StageContent content,
             StageGeometry.Load load,
@@ -310,18 +317,31 @@ public final class StageLayout implements DrawingSource {
         return hasRoomForRecords(records, height, content, measure);
     }
 
-    private static StageGeometry.Load load(StageContent content) {
+    private StageGeometry.Load load(StageContent content) {
+        boolean grows = content.options().isLesson() && !isCompact;
         return new StageGeometry.Load(
                 content.brokers().size(),
                 content.rowsMax(),
                 content.hasInternal(),
-                RecordMeasures.around(content));
+                RecordMeasures.around(content),
+                grows ? sides(content) : StageGeometry.Sides.BOTH,
+                grows);
     }
 
-    private static boolean hasRoomForRecords(
+    /// The columns in which [ClientColumns] draws something in a lesson.
+    private static StageGeometry.Sides sides(StageContent content) {
+        List<TurnControl> controls = TurnControl.of(content.options(), content.snapshot());
+        return new StageGeometry.Sides(
+                !StageClient.left(content).isEmpty()
+                        || controls.stream().anyMatch(TurnControl::produces),
+                !StageClient.right(content).isEmpty()
+                        || controls.stream().anyMatch(control -> !control.produces()));
+    }
+
+    private boolean hasRoomForRecords(
             StageGeometry records, double height, StageContent content, TextMeasure measure) {
         return hasRoom(records, height, load(content))
-                && RecordMeasures.of(measure, content, records).cells() >= RecordMeasures.CELLS_MIN;
+                && RecordMeasures.hasRoom(measure, content, records);
     }
 
     private static boolean hasRoom(StageGeometry geometry, double height, StageGeometry.Load load) {
