@@ -20,6 +20,8 @@ public enum Sign {
     COMMITTED("the flag at a group's committed offset"),
     POSITION("where a consumer reads next"),
     LAG("the bracket at the records that wait for a group"),
+    UNREAD("the bracket at records that a group has committed, but not read"),
+    CONTINUED("where a group continued after it went back, skipped or changed its member"),
     READ("the marks at records that were read"),
     SKIPPED("the word at records that a group skipped"),
     TWICE("the word at records that were read or stored twice"),

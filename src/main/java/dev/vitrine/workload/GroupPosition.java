@@ -1,7 +1,26 @@
 package dev.vitrine.workload;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
 /// How far a group has read a partition.
 ///
-/// @param consumer the one that read last
-/// @param next one past the offset that it read last
-public record GroupPosition(String consumer, long next) {}
+/// @param reads its latest reads, oldest first; at least one
+/// @param knownFrom from this offset on `reads` has every read
+public record GroupPosition(List<Read> reads, long knownFrom) {
+    /// A member read a record.
+    ///
+    /// @param id null when no producer of this run sent it
+    public record Read(String consumer, long offset, @Nullable RecordId id) {}
+
+    /// The one that read last.
+    public String consumer() {
+        return reads.getLast().consumer();
+    }
+
+    /// One past the offset that it read last.
+    public long next() {
+        return reads.getLast().offset() + 1;
+    }
+}

@@ -40,7 +40,7 @@ public final class LedgerState implements Copyable {
     private final Set<String> topics = new HashSet<>();
     private final UnconfirmedRecords sightings = new UnconfirmedRecords();
     private final Map<String, Reads> reads = new TreeMap<>();
-    private final Map<Reader, GroupPosition> positions = new HashMap<>();
+    private final Map<Reader, LatestReads> positions = new HashMap<>();
 
     /// The highest number of a record that was read.
     private final Map<Line, Long> newest = new HashMap<>();
@@ -163,12 +163,11 @@ public final class LedgerState implements Copyable {
         String whose =
                 entry.group().isEmpty() ? "consumer " + entry.consumer() : "group " + entry.group();
         TopicPartition place = new TopicPartition(entry.topic(), entry.partition());
-        GroupPosition before =
-                positions.put(
-                        new Reader(whose, place),
-                        new GroupPosition(entry.consumer(), entry.offset() + 1));
-        mine.passedOver += before == null ? 0 : Math.max(0, entry.offset() - before.next());
         RecordId id = entry.id();
+        mine.passedOver +=
+                positions
+                        .computeIfAbsent(new Reader(whose, place), _ -> new LatestReads())
+                        .add(new GroupPosition.Read(entry.consumer(), entry.offset(), id));
         RecordFate fate = id == null ? null : fates.get(id);
         if (id == null || fate == null) {
             mine.foreign++;
@@ -266,7 +265,8 @@ public final class LedgerState implements Copyable {
     }
 
     @Nullable GroupPosition position(String group, TopicPartition partition) {
-        return positions.get(Reader.ofGroup(group, partition));
+        LatestReads latest = positions.get(Reader.ofGroup(group, partition));
+        return latest == null ? null : latest.position();
     }
 
     @Nullable RecordFate fate(RecordId id) {
@@ -300,10 +300,12 @@ public final class LedgerState implements Copyable {
 
     /// A copy of the current state.
     public LedgerPage page() {
+        Map<Reader, GroupPosition> now = new LinkedHashMap<>();
+        positions.forEach((reader, latest) -> now.put(reader, latest.position()));
         return new LedgerPage(
                 run,
                 report(),
                 Collections.unmodifiableMap(new LinkedHashMap<>(fates)),
-                Collections.unmodifiableMap(new LinkedHashMap<>(positions)));
+                Collections.unmodifiableMap(now));
     }
 }

@@ -541,9 +541,24 @@ final class LedgerTest {
                 .containsExactly(
                         new Ledger.ConsumerReport("ann", new Ledger.Consumed(1, 0, 0, 0, 0, 0)));
         assertThat(ledger.reads("ann")).containsExactly(new Ledger.Read(id, "orders", 0, 5));
-        assertThat(ledger.position("billing", orders)).isEqualTo(new GroupPosition("ann", 6));
-        assertThat(page().position("billing", orders)).isEqualTo(new GroupPosition("ann", 6));
+        GroupPosition position =
+                new GroupPosition(List.of(new GroupPosition.Read("ann", 5, id)), 0);
+        assertThat(position.next()).isEqualTo(6);
+        assertThat(ledger.position("billing", orders)).isEqualTo(position);
+        assertThat(page().position("billing", orders)).isEqualTo(position);
         assertThat(page().position("others", orders)).isNull();
+    }
+
+    @Test
+    void positionHasTheLatestReadsAndSaysFromWhereTheyAreComplete() {
+        for (long offset = 0; offset < LatestReads.READS_MAX + 3; offset++) {
+            ledger.read("ann", "billing", null, "orders", 0, offset);
+        }
+
+        GroupPosition position = ledger.position("billing", new TopicPartition("orders", 0));
+
+        assertThat(position.reads()).hasSize(LatestReads.READS_MAX);
+        assertThat(position.knownFrom()).isEqualTo(3);
     }
 
     @Test

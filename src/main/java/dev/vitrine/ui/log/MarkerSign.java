@@ -1,16 +1,19 @@
 package dev.vitrine.ui.log;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
 
-/// Draws the marker of a transaction in a log: a check for a committed one, a cross for an aborted
-/// one.
+/// Draws the marker of a transaction in a log: "commit" or "abort". A narrow cell has a check or a
+/// slashed ring.
 final class MarkerSign {
     private static final double RADIUS = 4;
     private static final double SIGN = 12;
@@ -20,9 +23,19 @@ final class MarkerSign {
     /// @param cell of the record
     static void draw(DrawingBuilder drawing, Box cell, TransactionPart marker, Tint on) {
         boolean committed = marker == TransactionPart.COMMIT_MARKER;
-        Ink ink = committed ? Ink.GOOD : Ink.DANGER;
+        Ink ink = committed ? Ink.GOOD : Ink.MUTED;
         Tint fill = Tint.mix(ink, 0.15, on);
         drawing.add(new Shape.Plate(cell, RADIUS, fill, Tint.of(ink), 1, Shape.Dash.SOLID));
+        String commit = say("commit");
+        String abort = say("abort");
+        TextStyle style = TextStyle.STRONG;
+        double widest = Math.max(drawing.width(commit, style), drawing.width(abort, style));
+        if (widest + 2 <= cell.width() && style.height() <= cell.height()) {
+            Tint letters = Tint.of(Ink.TEXT);
+            String word = committed ? commit : abort;
+            drawing.labelCentred(cell.centreX(), cell.centreY(), word, style, letters, fill);
+            return;
+        }
         double size = Math.min(SIGN, Math.min(cell.width(), cell.height()) - 4);
         if (size < 4) {
             return;
@@ -39,11 +52,12 @@ final class MarkerSign {
                             Tint.of(ink),
                             Shape.Dash.SOLID));
         } else {
-            drawing.add(
-                    new Shape.Icon(
-                            Shape.Glyph.CROSS,
-                            new Box(x - size / 2, y - size / 2, size, size),
-                            Tint.of(ink)));
+            double half = size / 2;
+            double slash = half * Math.sqrt(0.5);
+            Tint tint = Tint.of(ink);
+            Box ring = new Box(x - half, y - half, size, size);
+            drawing.add(new Shape.Plate(ring, half, null, tint, 1.5, Shape.Dash.SOLID));
+            drawing.add(new Shape.Line(x - slash, y + slash, x + slash, y - slash, 1.5, tint));
         }
     }
 }

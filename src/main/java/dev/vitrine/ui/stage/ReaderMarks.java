@@ -3,6 +3,8 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -12,37 +14,34 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.log.MarkNames;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.GroupPosition.Read;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
-/// Marks below a leader's log where each group reads next, what it has committed, and the last
-/// stable offset while a transaction is open.
+/// Finds the groups that read a partition, and puts their signs around the leader's cells. The
+/// signs that matter most take their places first.
 final class ReaderMarks {
-    private static final int LINES_MAX = 3;
     private static final int COLOURS = 3;
 
     private static final String READ_COMMITTED = Forms.ISOLATIONS.getLast();
 
-    private final DrawingBuilder drawing;
     private final StageContent content;
     private final RecordContents contents;
 
-    ReaderMarks(DrawingBuilder drawing, StageContent content, RecordContents contents) {
-        this.drawing = drawing;
+    ReaderMarks(StageContent content, RecordContents contents) {
         this.content = content;
         this.contents = contents;
     }
@@ -51,11 +50,34 @@ final class ReaderMarks {
     ///
     /// @param next the offset that it reads next; -1 when unknown
     /// @param committed -1 for none
-    /// @param skipsAborted whether its consumers read with `read_committed`
+    /// @param hasOwner whether a member that is there owns the partition
+    /// @param clients its consumers, also those that are gone
+    /// @param reads the latest ones that have arrived, oldest first
+    /// @param passed it has read or skipped the records before this offset
+    /// @param knownFrom from this offset on a record without a read was never read
     /// @param hue for its marks
-    record Reader(GroupView group, long next, long committed, boolean skipsAborted, int hue) {
-        boolean hasPassed(long offset) {
-            return offset < Math.max(next, committed);
+    record Reader(
+            GroupView group,
+            long next,
+            long committed,
+            boolean hasOwner,
+            List<ClientView> clients,
+            List<Read> reads,
+            long passed,
+            long knownFrom,
+            int hue) {
+        /// Whether its consumers read with `read_committed`.
+        boolean skipsAborted() {
+            return has(clients, Forms.ISOLATION, READ_COMMITTED);
+        }
+
+        /// A sign that belongs to the group, its consumers and a replica.
+        SignMeaning meaning(Sign sign, Ink ink, Subject replica) {
+            List<Subject> about = new ArrayList<>();
+            about.add(new Subject.OfGroup(group.name()));
+            clients.forEach(client -> about.add(new Subject.OfClient(client.name())));
+            about.add(replica);
+            return new SignMeaning(sign, List.copyOf(about), null, ink);
         }
 
         Ink ink() {
@@ -67,57 +89,66 @@ final class ReaderMarks {
         }
     }
 
-    /// How many lines a partition needs below its offsets: one for the epochs if they are shown,
-    /// and one for each group. There is always one, so that nothing moves when the first group
-    /// comes.
-    static int lines(StageContent content) {
-        int epochs = content.options().coloursEpochs() ? 1 : 0;
-        Map<TopicPartition, Integer> readers = new HashMap<>();
-        for (GroupView group : content.groups()) {
-            group.lags().stream()
-                    .map(Lag::id)
-                    .distinct()
-                    .forEach(id -> readers.merge(id, 1, Integer::sum));
-        }
-        int lines = 1;
-        for (PartitionView partition : content.partitions()) {
-            int groups = readers.getOrDefault(partition.id(), 0);
-            int held = isHeldBack(partition.log(partition.leader())) ? 1 : 0;
-            lines = Math.max(lines, epochs + held + Math.min(groups, LINES_MAX));
-        }
-        return lines;
-    }
-
     /// Whether an open transaction stops the consumers with `read_committed`.
     static boolean isHeldBack(@Nullable ReplicaView log) {
         return log != null && log.lastStableOffset() < log.highWatermark();
     }
 
     /// The groups that read a partition.
-    List<Reader> of(TopicPartition id) {
+    private List<Reader> of(TopicPartition id) {
         List<Reader> readers = new ArrayList<>();
         List<GroupView> groups = content.groups();
         for (int i = 0; i < groups.size(); i++) {
             GroupView group = groups.get(i);
-            Lag lag = lag(group, id);
-            if (lag != null) {
+            if (content.readingGroups().of(id).contains(group.name())) {
                 int hue = 1 + i % COLOURS * 2;
-                readers.add(
-                        new Reader(
-                                group,
-                                next(group, lag),
-                                lag.committed(),
-                                skipsAborted(group),
-                                hue));
+                readers.add(reader(group, id, hue));
             }
         }
         return readers;
     }
 
-    private boolean skipsAborted(GroupView group) {
-        return content.snapshot().clients().stream()
-                .filter(client -> client.group().equals(group.name()))
-                .anyMatch(client -> READ_COMMITTED.equals(client.settings().get(Forms.ISOLATION)));
+    private Reader reader(GroupView group, TopicPartition id, int hue) {
+        List<ClientView> clients =
+                content.snapshot().clients().stream()
+                        .filter(client -> client.group().equals(group.name()))
+                        .toList();
+        Lag lag = lag(group, id);
+        long committed = lag == null ? Lag.UNKNOWN : lag.committed();
+        GroupPosition position = contents.position(group.name(), id);
+        // The ledger knows only the consumers of this process.
+        boolean isKnown = clients.stream().allMatch(ClientView::inApp);
+        List<Read> reads = new ArrayList<>();
+        long passed = 0;
+        long knownFrom = isKnown && !clients.isEmpty() ? 0 : Long.MAX_VALUE;
+        if (position != null) {
+            passed = content.firstOnTheWay(id, position.consumer(), position.next());
+            knownFrom = isKnown ? position.knownFrom() : Long.MAX_VALUE;
+            reads.addAll(position.reads());
+            // In a lesson the last ones are still on their way to the consumer.
+            for (long end = position.next(); !reads.isEmpty(); end = reads.removeLast().offset()) {
+                if (reads.getLast().offset() < passed || reads.getLast().offset() >= end) {
+                    break;
+                }
+            }
+        } else if (!has(clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text())) {
+            // It began at the end of the log.
+            passed = committed;
+        }
+        return new Reader(
+                group,
+                lag == null ? Lag.UNKNOWN : next(group, lag),
+                committed,
+                lag != null && owner(group, lag) != null,
+                clients,
+                reads,
+                passed,
+                knownFrom,
+                hue);
+    }
+
+    private static boolean has(List<ClientView> clients, String setting, String value) {
+        return clients.stream().anyMatch(client -> value.equals(client.settings().get(setting)));
     }
 
     private static @Nullable Lag lag(GroupView group, TopicPartition id) {
@@ -162,92 +193,67 @@ final class ReaderMarks {
         return null;
     }
 
-    /// @param text below an offset; empty for a sign alone
-    private record Mark(
-            String id,
-            long offset,
-            String sign,
-            String text,
-            String tip,
-            Ink ink,
-            Subject subject) {}
-
-    void draw(ReplicaView log, LogTrack track, List<Reader> readers) {
-        List<Mark> marks = new ArrayList<>();
-        if (isHeldBack(log) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
-            marks.add(lastStableOffset(log));
+    void draw(LogDrawing log) {
+        SignLines lines = new SignLines(log, content);
+        List<Cell> cells =
+                log.row().cells(log.track().window()).stream()
+                        .filter(cell -> cell.ghost() == null)
+                        .toList();
+        List<Readings> groups =
+                of(log.row().log().id()).stream()
+                        .limit(ReaderRoom.GROUPS_MAX)
+                        .map(reader -> new Readings(reader, cells))
+                        .toList();
+        if (isHeldBack(log.row().log()) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
+            lastStableOffset(lines, lines.below(groups.size()));
         }
-        readers.forEach(reader -> add(reader, log.id(), marks));
-        // Signs alone come last, where there is room.
-        marks.sort(Comparator.comparing(mark -> mark.text.isEmpty()));
-        Box cells = track.box();
-        double top = cells.bottom() + RecordMeasures.belowCells(content);
-        Box room = new Box(cells.x(), top, cells.width(), lines(content) * MarkNames.LINE);
-        MarkNames names = new MarkNames(drawing, room, track.on());
-        for (Mark mark : marks) {
-            Box box =
-                    names.write(track.cell(mark.offset).centreX(), mark.sign, mark.text, mark.ink);
-            if (box != null) {
-                drawing.add(
-                        new DrawnElement(
-                                mark.id,
-                                DrawnElement.Role.READING,
-                                mark.text,
-                                Long.toString(mark.offset),
-                                mark.tip,
-                                box,
-                                mark.subject));
-            }
+        RecordWords words = new RecordWords(lines);
+        Box above = lines.above();
+        Box ofLog = above == null || groups.isEmpty() ? lines.below(0) : above;
+        words.ofLog(ofLog, cells, content.options(), contents);
+        for (int i = 0; i < groups.size(); i++) {
+            words.ofGroup(lines.below(i), groups.get(i));
+            draw(lines, lines.below(i), groups.get(i), groups.size() > 1);
         }
     }
 
-    private Mark lastStableOffset(ReplicaView log) {
-        TopicPartition id = log.id();
+    private void draw(SignLines lines, Box line, Readings readings, boolean isOneOfSeveral) {
+        Reader reader = readings.reader();
+        boolean hasFlag = content.options().explains(Term.COMMITTED_OFFSET);
+        ReadTicks ticks = new ReadTicks(lines, line, readings);
+        ticks.want();
+        PositionMarks marks = new PositionMarks(lines, line, readings);
+        marks.continued();
+        WaitingBrackets brackets = new WaitingBrackets(lines, line, readings);
+        boolean hasSpare = lines.spare() != null;
+        if (hasSpare) {
+            // The position can move to the spare line.
+            brackets.draw(content.options(), null);
+        }
+        // Without an owner nobody reads next, and the flag says where the next owner starts.
+        Box position = reader.hasOwner() || !hasFlag ? marks.next() : null;
+        if (hasFlag) {
+            new CommittedFlags(lines, isOneOfSeveral).draw(reader, line, position);
+        }
+        if (!hasSpare) {
+            brackets.draw(content.options(), position);
+        }
+        ticks.draw();
+    }
+
+    private static void lastStableOffset(SignLines lines, Box line) {
+        ReplicaView log = lines.log().row().log();
         long stable = log.lastStableOffset();
         String text = say("last stable offset: %s", NumberFormats.grouped(stable));
-        return new Mark(
-                "last-stable-offset-" + id,
-                stable,
-                MarkNames.HERE,
-                text,
-                text,
-                Ink.ACCENT,
-                new Subject.OfPartition(id.topic(), id.partition()));
-    }
-
-    /// Where a group reads next, and what it has committed if that differs.
-    private void add(Reader reader, TopicPartition id, List<Mark> marks) {
-        String group = reader.group.name();
-        boolean differs = reader.committed >= 0 && reader.committed != reader.next;
-        String committed =
-                differs && content.options().explains(Term.COMMITTED_OFFSET)
-                        ? say("committed %s", NumberFormats.grouped(reader.committed))
-                        : "";
-        if (reader.next >= 0) {
-            String next = say("%s reads next: %s", group, NumberFormats.grouped(reader.next));
-            String text = committed.isEmpty() ? next : next + " · " + committed;
-            marks.add(
-                    new Mark(
-                            "reads-" + id + "-" + group,
-                            reader.next,
-                            MarkNames.HERE,
-                            text,
-                            text,
-                            reader.textInk(),
-                            new Subject.OfGroup(group)));
-        }
-        if (!committed.isEmpty()) {
-            String whole = group + " " + committed;
-            String text = reader.next < 0 ? whole : "";
-            marks.add(
-                    new Mark(
-                            "committed-" + id + "-" + group,
-                            reader.committed,
-                            MarkNames.COMMITTED,
-                            text,
-                            whole,
-                            reader.textInk(),
-                            new Subject.OfGroup(group)));
+        LogTrack track = lines.track();
+        Box room = new Box(track.box().x(), line.y(), track.box().width(), MarkNames.LINE);
+        Box box =
+                new MarkNames(lines.drawing(), room, track.on())
+                        .write(track.cell(stable).centreX(), MarkNames.HERE, text, Ink.ACCENT);
+        if (box != null && lines.take(box)) {
+            SignMeaning meaning =
+                    SignMeaning.of(Sign.LAST_STABLE_OFFSET, Ink.ACCENT, lines.replica());
+            lines.describe("last-stable-offset-" + log.id(), text, text, box, meaning);
         }
     }
 }

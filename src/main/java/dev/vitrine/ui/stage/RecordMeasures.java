@@ -34,7 +34,7 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
     /// With fewer wide cells the logs are drawn with narrow ones.
     static final int CELLS_MIN = 10;
 
-    /// Room for a line below the cells that have been read.
+    /// From the cells to their offsets.
     static final double READ = 7;
 
     static final double OFFSETS = 12;
@@ -77,7 +77,9 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
 
     /// The height of a row without its cells.
     static double around(StageContent content) {
-        return title(content) + READ + OFFSETS + ReaderMarks.lines(content) * MARK + FOOT;
+        ReaderRoom room = content.readerRoom();
+        double readers = room.above(content) + room.below(content);
+        return title(content) + belowCells(content) + readers + FOOT;
     }
 
     /// From the cells to the marks of the readers. The epochs take the first line.

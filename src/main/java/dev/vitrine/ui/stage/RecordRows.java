@@ -11,11 +11,8 @@ import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
-import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
-
-import java.util.List;
 
 /// Draws the rows of the cards at [ZoomLevel#RECORDS]: name and role, and below them the cells, the
 /// offsets and the readers.
@@ -27,7 +24,6 @@ final class RecordRows {
     private final StageContent content;
     private final RecordMeasures measures;
     private final StageLogs logs;
-    private final ReadLines readLines;
     private final ReaderMarks marks;
 
     RecordRows(StageLogs logs, StageGeometry geometry) {
@@ -35,13 +31,12 @@ final class RecordRows {
         this.content = logs.content();
         this.measures = RecordMeasures.of(drawing::width, content, geometry);
         this.logs = logs;
-        this.readLines = new ReadLines(drawing, content, logs.contents());
-        this.marks = new ReaderMarks(drawing, content, logs.contents());
+        this.marks = new ReaderMarks(content, logs.contents());
     }
 
     /// The middle of the cells, from the top of the row.
     double centre() {
-        return measures.centre();
+        return measures.centre() + content.readerRoom().above(content);
     }
 
     /// @return the box of the cells
@@ -66,7 +61,8 @@ final class RecordRows {
         if (measures.title() > 0) {
             title(node, partition, x, band.y() + measures.title() / 2 - TITLE_LIFT, on);
         }
-        Box box = new Box(x, band.y() + measures.title(), width, measures.cellHeight());
+        double top = band.y() + measures.title() + content.readerRoom().above(content);
+        Box box = new Box(x, top, width, measures.cellHeight());
         ReplicaView log = partition.log(node.id());
         if (log == null) {
             return new Box(x, box.y(), measures.cellWidth(), box.height());
@@ -74,9 +70,7 @@ final class RecordRows {
         StageLogs.Room room = new StageLogs.Room(box, measures.pitch(), measures.cells(), on);
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
         if (partition.leader() == node.id()) {
-            List<Reader> readers = marks.of(partition.id());
-            readLines.draw(drawn, readers);
-            marks.draw(log, drawn.track(), readers);
+            marks.draw(drawn);
         }
         OffsetWindow window = drawn.track().window();
         long last = Math.clamp(log.logEndOffset() - 1, window.from(), window.to() - 1);

@@ -36,6 +36,8 @@ final class StageContent {
     private final Set<Integer> lagging = new TreeSet<>();
     private final List<ClientView> left = new ArrayList<>();
     private final List<ClientView> right = new ArrayList<>();
+    private final ReadingGroups readingGroups;
+    private ReaderRoom readerRoom = ReaderRoom.TIGHT;
 
     /// @param ways the records that are on their way in a lesson
     StageContent(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
@@ -43,6 +45,7 @@ final class StageContent {
         this.snapshot = snapshot;
         this.nowMs = nowMs;
         this.options = options;
+        this.readingGroups = new ReadingGroups(snapshot);
         this.brokers = snapshot.nodes().stream().filter(this::isExplained).toList();
         for (NodeView node : brokers) {
             rows.put(node.id(), new ArrayList<>());
@@ -102,14 +105,6 @@ final class StageContent {
         return snapshot;
     }
 
-    /// How many readers have not received a record yet, although they have read it: in lessons it
-    /// is still on its way to them.
-    long onTheWay(TopicPartition id, long offset) {
-        return ways.stream()
-                .filter(way -> isRead(way, id) && way.from() <= offset && offset < way.to())
-                .count();
-    }
-
     /// The first record that is on its way to a consumer; otherwise `next`.
     long firstOnTheWay(TopicPartition id, String consumer, long next) {
         return ways.stream()
@@ -120,6 +115,19 @@ final class StageContent {
 
     private static boolean isRead(Way way, TopicPartition id) {
         return way.kind() == RecordFlow.Kind.READ && way.id().equals(id);
+    }
+
+    ReadingGroups readingGroups() {
+        return readingGroups;
+    }
+
+    ReaderRoom readerRoom() {
+        return readerRoom;
+    }
+
+    /// Only for [StageLayout], before it draws.
+    void setReaderRoom(ReaderRoom readerRoom) {
+        this.readerRoom = readerRoom;
     }
 
     StageOptions options() {

@@ -227,6 +227,9 @@ public final class StageLayout implements DrawingSource {
             rested = null;
             return empty(input, measure);
         }
+        if (chosen == null ? options.isLesson() : chosen == ZoomLevel.RECORDS) {
+            makeRoomForReaders(content, input);
+        }
         StageGeometry.Load load = load(content);
         StageGeometry geometry =
                 chosen == null
@@ -336,6 +339,24 @@ public final class StageLayout implements DrawingSource {
                         || controls.stream().anyMatch(TurnControl::produces),
                 !StageClient.right(content).isEmpty()
                         || controls.stream().anyMatch(control -> !control.produces()));
+    }
+
+    /// Gives the signs of the readers as much height as the cells can spare.
+    private void makeRoomForReaders(StageContent content, DrawingInput input) {
+        double width = withRecords(content, input).cards().getFirst().width();
+        for (ReaderRoom room : ReaderRoom.values()) {
+            content.setReaderRoom(room);
+            StageGeometry geometry = withRecords(content, input);
+            if (hasRoom(geometry, input.height(), load(content))
+                    && geometry.cards().getFirst().width() >= width
+                    && geometry.pitch() - RecordMeasures.around(content) >= room.cellMin()) {
+                return;
+            }
+        }
+    }
+
+    private StageGeometry withRecords(StageContent content, DrawingInput input) {
+        return StageGeometry.of(ZoomLevel.RECORDS, input.width(), input.height(), load(content));
     }
 
     private boolean hasRoomForRecords(

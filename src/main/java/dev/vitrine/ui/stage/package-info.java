@@ -9,9 +9,11 @@
 /// 3. `StageDrawing`: the layers of a drawing, from the wires up to the rings of a lesson
 /// 4. `BrokerCards`: a broker's card, with `CardHeader`, `NodeBadges` and `OverflowLine`
 /// 5. `CardRows`: a card's rows, with `RowMeasures` and `RoleChip`; `RecordRows`: rows with named
-///    cells, with `RecordMeasures` and their readers (`ReadLines`, `ReaderMarks`). In both,
-///    `StageLogs` places the log (`LogScroll`, `StageLogElements`), and the package `ui.log` draws
-///    it with what [RecordContents] knows
+///    cells, with `RecordMeasures` and their readers. In both, `StageLogs` places the log
+///    (`LogScroll`, `StageLogElements`), and the package `ui.log` draws it with what
+///    [RecordContents] knows. `ReaderMarks` puts the signs of each group's `Readings` on
+///    `SignLines`, which are as high as the `ReaderRoom` says: `RecordWords`, `ReadTicks`,
+///    `PositionMarks`, `CommittedFlags` and `WaitingBrackets`
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
 /// 7. `ClientColumns`: the columns at the sides, and the `ClientDetail` that fits. For each
 ///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with

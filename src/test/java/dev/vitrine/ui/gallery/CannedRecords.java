@@ -11,6 +11,7 @@ import dev.vitrine.workload.RecordId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +38,8 @@ final class CannedRecords implements RecordContents.Fixed {
                     "Jo: 1 pizza",
                     "Ben: 1 salad");
 
-    private final Map<String, GroupPosition> positions = new LinkedHashMap<>();
-    private final Map<Long, Integer> consumed = new LinkedHashMap<>();
+    private final Map<String, List<GroupPosition.Read>> reads = new LinkedHashMap<>();
+    private final Map<Long, Long> copies = new LinkedHashMap<>();
     private final Set<Long> gaps = new TreeSet<>();
     private final Set<Long> tombstones = new TreeSet<>();
     private final Map<Long, LogTransaction> transactions = new LinkedHashMap<>();
@@ -54,16 +55,28 @@ final class CannedRecords implements RecordContents.Fixed {
 
     /// A consumer of a group has read up to an offset.
     CannedRecords reads(String group, String consumer, long next) {
-        positions.put(group, new GroupPosition(consumer, next));
-        for (long offset = 0; offset < next; offset++) {
-            consumed.merge(offset, 1, Integer::sum);
+        return reads(group, consumer, 0, next);
+    }
+
+    /// A consumer of a group reads some more offsets.
+    ///
+    /// @param to exclusive
+    CannedRecords reads(String group, String consumer, long from, long to) {
+        for (long offset = from; offset < to; offset++) {
+            reads.computeIfAbsent(group, _ -> new ArrayList<>())
+                    .add(new GroupPosition.Read(consumer, offset, id(offset)));
         }
         return this;
     }
 
-    CannedRecords consumed(long offset, int times) {
-        consumed.put(offset, times);
+    /// An offset has the same record as an earlier one.
+    CannedRecords copy(long offset, long original) {
+        copies.put(offset, original);
         return this;
+    }
+
+    private RecordId id(long offset) {
+        return new RecordId("shop", copies.getOrDefault(offset, offset) + 1);
     }
 
     /// Keys instead of names in the content, some offsets without a record, and tombstones.
@@ -79,7 +92,7 @@ final class CannedRecords implements RecordContents.Fixed {
         if (gaps.contains(offset)) {
             return null;
         }
-        RecordId id = new RecordId("shop", offset + 1);
+        RecordId id = id(offset);
         int shift = log.id().partition() * 4;
         String order = ORDERS.get((int) ((offset + shift) % ORDERS.size()));
         int colon = order.indexOf(':');
@@ -126,13 +139,18 @@ final class CannedRecords implements RecordContents.Fixed {
                 RecordFate.State.ACKNOWLEDGED,
                 "",
                 1,
-                consumed.getOrDefault(id.number() - 1, 0),
+                (int)
+                        reads.values().stream()
+                                .flatMap(List::stream)
+                                .filter(read -> id.equals(read.id()))
+                                .count(),
                 true,
                 RecordFate.Trace.NONE);
     }
 
     @Override
     public @Nullable GroupPosition position(String group, TopicPartition partition) {
-        return positions.get(group);
+        List<GroupPosition.Read> own = reads.get(group);
+        return own == null ? null : new GroupPosition(own, 0);
     }
 }

@@ -230,9 +230,9 @@ final class RecordExhibits {
                 script,
                 new CannedRecords()
                         .compacted(Set.of(0L, 1L, 5L), Set.of(3L, 8L))
-                        .reads("kitchen", "kitchen", 9)
-                        .consumed(2, 2)
-                        .consumed(6, 0),
+                        .reads("kitchen", "kitchen", 3)
+                        .reads("kitchen", "kitchen", 2, 6)
+                        .reads("kitchen", "kitchen", 7, 9),
                 new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
     }
 
@@ -259,11 +259,9 @@ final class RecordExhibits {
                         .in(committed, 0, 1, 2, 3)
                         .in(aborted, 4, 6, 7, 8)
                         .in(open, 9, 11)
-                        .reads("kitchen", "kitchen", 9)
-                        .reads("billing", "billing", 13)
-                        .consumed(4, 1)
-                        .consumed(6, 1)
-                        .consumed(7, 1),
+                        .reads("kitchen", "kitchen", 3)
+                        .reads("kitchen", "kitchen", 5, 6)
+                        .reads("billing", "billing", 13),
                 new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
     }
 

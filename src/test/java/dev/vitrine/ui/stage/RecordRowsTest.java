@@ -104,18 +104,23 @@ class RecordRowsTest {
     @Test
     void onlyGroupsThatReadEverythingHaveReadAnAbortedRecord() {
         Drawing drawing = draw("lesson-transactions");
-        assertThat(Stages.element(drawing, "read-orders-0@1-5").tip())
-                .isEqualTo("Read by billing, kitchen");
-        assertThat(Stages.element(drawing, "read-orders-0@1-7").tip()).isEqualTo("Read by billing");
+        assertThat(drawing.element("read-billing-orders-0@1-5")).isNotNull();
+        assertThat(drawing.element("read-kitchen-orders-0@1-5")).isNotNull();
+        assertThat(Stages.element(drawing, "read-billing-orders-0@1-7").tip())
+                .isEqualTo("Read by billing");
+        assertThat(drawing.element("read-kitchen-orders-0@1-7")).isNull();
+        assertThat(texts(drawing)).contains("aborted").doesNotContain("skipped");
+        assertThat(Stages.element(drawing, "reads-orders-0-kitchen").text()).endsWith(": 9");
     }
 
     @Test
     void cellsSayWhatReadersDidWithThem() {
         Drawing drawing = draw("lesson-compacted");
-        assertThat(Stages.element(drawing, "read-orders-0@1-2").state()).isEqualTo("READ_TWICE");
-        assertThat(Stages.element(drawing, "read-orders-0@1-4").state()).isEqualTo("READ");
-        assertThat(Stages.element(drawing, "read-orders-0@1-6").state()).isEqualTo("SKIPPED");
-        assertThat(drawing.element("read-orders-0@1-9")).isNull();
+        assertThat(Stages.element(drawing, "twice-kitchen-orders-0@1-2").text()).isEqualTo("×2");
+        assertThat(Stages.element(drawing, "read-kitchen-orders-0@1-4").text()).isEqualTo("read");
+        assertThat(Stages.element(drawing, "skipped-kitchen-orders-0@1-6").text())
+                .isEqualTo("skipped");
+        assertThat(drawing.element("read-kitchen-orders-0@1-9")).isNull();
     }
 
     @Test
@@ -131,8 +136,8 @@ class RecordRowsTest {
 
     @Test
     void aCommittedOffsetIsShownOnceItIsExplained() {
-        assertThat(Stages.element(draw("lesson-two-groups"), "reads-orders-0-kitchen").text())
-                .isEqualTo("kitchen reads next: 8 · committed 5");
+        assertThat(Stages.element(draw("lesson-two-groups"), "committed-orders-0-kitchen").text())
+                .isEqualTo("kitchen: committed 5");
         Set<Term> terms = EnumSet.allOf(Term.class);
         terms.remove(Term.COMMITTED_OFFSET);
         Drawing before = drawWith("lesson-two-groups", new StageOptions(true, terms, List.of()));

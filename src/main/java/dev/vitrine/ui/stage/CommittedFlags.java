@@ -1,0 +1,142 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.stage.ReaderMarks.Reader;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Draws a flag at the committed offset of each group, above the cells. Where there is no room for
+/// it, it hangs in the line of its group. "nothing committed" has no pole.
+///
+/// @param isNamed whether a flag names its group
+record CommittedFlags(SignLines lines, boolean isNamed) {
+    private static final double POLE = 2;
+    private static final double RADIUS = 4;
+    private static final double GAP = 8;
+
+    /// The pole of a hanging flag starts below the line of the high watermark.
+    private static final double BELOW_CELLS = 4;
+
+    /// @param own the line of the group
+    /// @param position the group's mark in that line; null for none
+    void draw(Reader reader, Box own, @Nullable Box position) {
+        String brief =
+                reader.committed() < 0
+                        ? say("nothing committed")
+                        : say("committed %s", NumberFormats.grouped(reader.committed()));
+        String whole = reader.group().name() + ": " + brief;
+        List<String> texts = isNamed ? List.of(whole, brief) : List.of(brief);
+        Box above = lines.above();
+        if (above != null && draw(reader, texts, whole, above, null, lines::take)) {
+            return;
+        }
+        // The mark of the position names the group.
+        texts = position == null ? texts : List.of(brief);
+        if (!draw(reader, texts, whole, own, position, lines::takeUnwanted)
+                && reader.committed() >= 0) {
+            draw(reader, List.of(brief), whole, own, position, lines::take);
+        }
+    }
+
+    private boolean draw(
+            Reader reader,
+            List<String> texts,
+            String tip,
+            Box line,
+            @Nullable Box position,
+            Predicate<Box> take) {
+        for (String text : texts) {
+            for (Box place : places(reader, line, position, lines.drawing().pillWidth(text))) {
+                if (take.test(place)) {
+                    paint(reader, text, tip, place);
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private List<Box> places(Reader reader, Box line, @Nullable Box position, double width) {
+        Box cells = lines.track().box();
+        List<Double> xs = new ArrayList<>();
+        boolean hasPole = hasPole(reader);
+        if (hasPole) {
+            xs.add(pole(reader) - POLE / 2);
+        } else if (reader.committed() < lines.track().window().from()) {
+            xs.add(cells.x());
+        }
+        if (position != null && (!hasPole || reader.committed() == reader.next())) {
+            xs.add(position.right() + GAP);
+        }
+        if (hasPole) {
+            xs.add(pole(reader) + POLE / 2 - width);
+            // The flag of another group may be on the right of the same pole.
+            xs.add(pole(reader) - 2 * POLE - width);
+        } else {
+            xs.add(cells.right() - width);
+        }
+        return xs.stream().map(x -> SignLines.in(line, x, width)).toList();
+    }
+
+    private boolean hasPole(Reader reader) {
+        return lines.track().window().showsEdge(reader.committed());
+    }
+
+    private double pole(Reader reader) {
+        OffsetWindow window = lines.track().window();
+        return window.edge(reader.committed());
+    }
+
+    private void paint(Reader reader, String text, String tip, Box box) {
+        DrawingBuilder drawing = lines.drawing();
+        Tint ink = Tint.of(reader.textInk());
+        Tint on = lines.track().on();
+        Box cells = lines.track().box();
+        double x = pole(reader);
+        // A pole would cross the lines of the groups before this one.
+        boolean isNear = box.y() <= lines.below(0).y();
+        if (hasPole(reader) && isNear && box.x() <= x && x <= box.right()) {
+            boolean isAbove = box.y() < cells.y();
+            double from = isAbove ? box.y() : cells.bottom() + BELOW_CELLS;
+            double to = isAbove ? cells.y() + cells.height() / 3 : box.bottom();
+            Box pole = new Box(x - POLE / 2, from, POLE, to - from);
+            drawing.add(new Shape.Plate(pole, 1, ink, null, 0, Shape.Dash.SOLID));
+        }
+        boolean isNothing = reader.committed() < 0;
+        drawing.add(
+                isNothing
+                        ? new Shape.Plate(box, RADIUS, null, ink, 1.5, Shape.Dash.DASHED)
+                        : new Shape.Plate(box, RADIUS, ink, null, 0, Shape.Dash.SOLID));
+        drawing.labelCentred(
+                box.centreX(),
+                box.centreY(),
+                text,
+                TextStyle.STRONG,
+                isNothing ? ink : Tint.of(Ink.CARD),
+                isNothing ? on : ink);
+        Subject replica = lines.replica();
+        SignMeaning meaning = reader.meaning(Sign.COMMITTED, reader.textInk(), replica);
+        lines.describe(
+                "committed-" + lines.log().row().log().id() + "-" + reader.group().name(),
+                text,
+                tip,
+                box,
+                isNothing ? meaning : meaning.at(reader.committed(), reader.committed() + 1));
+    }
+}

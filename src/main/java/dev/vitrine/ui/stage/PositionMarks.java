@@ -1,0 +1,147 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.MarkNames;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.stage.ReaderMarks.Reader;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Marks where a group reads next, and where it last continued after a break.
+record PositionMarks(SignLines lines, Box line, Readings readings) {
+    /// The room for the triangle.
+    private static final double POINTER = 14;
+
+    private static final double GAP = 5;
+
+    /// @param isLeft whether the text is on the left of the triangle
+    private record Form(Box line, String text, boolean isLeft) {}
+
+    /// @return the box of the mark; null if there is none
+    @Nullable Box next() {
+        long next = readings.next();
+        if (next < 0) {
+            return null;
+        }
+        Reader reader = readings.reader();
+        String offset = NumberFormats.grouped(next);
+        String whole = say("%s reads next: %s", reader.group().name(), offset);
+        List<Form> forms = new ArrayList<>(List.of(new Form(line, whole, false)));
+        Box spare = lines.spare();
+        if (spare != null) {
+            forms.add(new Form(spare, whole, false));
+            forms.add(new Form(spare, whole, true));
+        }
+        forms.add(new Form(line, whole, true));
+        forms.add(new Form(line, say("next: %s", offset), false));
+        forms.add(new Form(line, say("next"), false));
+        forms.add(new Form(line, "", false));
+        for (Form form : forms) {
+            Box box = place(form, next);
+            if (form.text.isEmpty() ? lines.take(box) : lines.takeUnwanted(box)) {
+                write(form, box, lines.track().window().showsEdge(next));
+                lines.describe(
+                        "reads-" + lines.log().row().log().id() + "-" + reader.group().name(),
+                        whole,
+                        whole,
+                        box,
+                        reader.meaning(Sign.POSITION, reader.textInk(), lines.replica())
+                                .at(next, next + 1));
+                return box;
+            }
+        }
+        return null;
+    }
+
+    private Box place(Form form, long next) {
+        Box cells = lines.track().box();
+        double centre = lines.track().cell(next).centreX();
+        double x = StageGeometry.clamp(centre - POINTER / 2, cells.x(), cells.right() - POINTER);
+        double width = POINTER + lines.drawing().width(form.text, TextStyle.STRONG);
+        return SignLines.in(form.line, form.isLeft ? x + POINTER - width : x, width);
+    }
+
+    /// @param isInRow whether the row has the offset; otherwise the triangle would point at another
+    private void write(Form form, Box box, boolean isInRow) {
+        DrawingBuilder drawing = lines.drawing();
+        Tint ink = Tint.of(readings.reader().textInk());
+        Tint on = lines.track().on();
+        double y = box.centreY() + 1;
+        if (isInRow) {
+            double x = form.isLeft ? box.right() - POINTER / 2 : box.x() + POINTER / 2;
+            drawing.labelCentred(x, y, MarkNames.HERE, TextStyle.MONO, ink, on);
+        }
+        if (!form.text.isEmpty()) {
+            double x = form.isLeft ? box.x() : box.x() + POINTER;
+            drawing.label(x, y, form.text, TextStyle.STRONG, ink, on);
+        }
+    }
+
+    /// Draws a dashed line before the first record after the last break, if there is a spare line
+    /// for its words.
+    void continued() {
+        Readings.Break last = readings.lastBreak();
+        Box spare = lines.spare();
+        OffsetWindow window = lines.track().window();
+        if (last == null || spare == null || !window.shows(last.after().offset())) {
+            return;
+        }
+        long offset = last.after().offset();
+        String text = text(last);
+        double x = window.edge(offset);
+        double letters = lines.drawing().width(text, TextStyle.STRONG);
+        for (boolean isLeft : new boolean[] {false, true}) {
+            Box box = SignLines.in(spare, isLeft ? x - GAP - letters : x, GAP + letters);
+            if (lines.take(box)) {
+                Reader reader = readings.reader();
+                Ink ink = reader.textInk();
+                // It does not cross the lines of other groups.
+                double top = lines.hasOneLine() ? lines.track().box().bottom() + GAP : spare.y();
+                lines.drawing()
+                        .add(
+                                new Shape.Path(
+                                        List.of(x, x),
+                                        List.of(top, box.bottom()),
+                                        1.5,
+                                        Tint.of(ink),
+                                        Shape.Dash.DASHED));
+                double left = isLeft ? box.x() : x + GAP;
+                lines.drawing()
+                        .label(
+                                left,
+                                box.centreY(),
+                                text,
+                                TextStyle.STRONG,
+                                ink,
+                                lines.track().on());
+                lines.describe(
+                        lines.log().row().id("continued-" + reader.group().name()),
+                        text,
+                        text,
+                        box,
+                        reader.meaning(Sign.CONTINUED, ink, lines.replica())
+                                .at(offset, offset + 1));
+                return;
+            }
+        }
+    }
+
+    private static String text(Readings.Break last) {
+        if (last.changesMember()) {
+            return say("%s continued here", TurnControl.nameOf(last.after().consumer()));
+        }
+        return last.goesBack() ? say("began again here") : say("continued here");
+    }
+}

@@ -1,0 +1,113 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.RecordState;
+import dev.vitrine.ui.model.TransactionPart;
+import dev.vitrine.ui.stage.ReaderMarks.Reader;
+import dev.vitrine.workload.GroupPosition.Read;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+
+/// What one group has done with the records of a row.
+///
+/// @param cells those of the log, without truncated ones
+record Readings(Reader reader, List<Cell> cells) {
+    /// Whether the group's consumers would get the record of a cell.
+    boolean gets(Cell cell) {
+        return cell.state() != RecordState.DELETED
+                && cell.state() != RecordState.LOST
+                && !isWithheld(cell);
+    }
+
+    private boolean isWithheld(Cell cell) {
+        return cell.part().isMarker()
+                || (reader.skipsAborted() && cell.part() == TransactionPart.ABORTED);
+    }
+
+    /// The offset that it reads next, after markers and the aborted records that it does not get;
+    /// -1 when unknown.
+    long next() {
+        long next = reader.next();
+        for (Cell cell : cells) {
+            next += cell.offset() == next && reader.hasOwner() && isWithheld(cell) ? 1 : 0;
+        }
+        return next;
+    }
+
+    /// The reads of a cell's record. Another record may have had its offset before.
+    List<Read> of(Cell cell) {
+        RecordRow record = cell.record();
+        if (record == null || !gets(cell)) {
+            return List.of();
+        }
+        return reader.reads().stream()
+                .filter(read ->
+                        read.offset() == cell.offset() && Objects.equals(read.id(), record.id()))
+                .toList();
+    }
+
+    /// Whether the group went on after the record without reading it.
+    boolean hasSkipped(Cell cell) {
+        return cell.offset() < reader.passed() && isNeverRead(cell);
+    }
+
+    /// Whether the group has committed the record, and has not come to it.
+    boolean isOnlyCommitted(Cell cell) {
+        return cell.offset() >= reader.passed()
+                && cell.offset() < reader.committed()
+                && isNeverRead(cell);
+    }
+
+    private boolean isNeverRead(Cell cell) {
+        RecordRow record = cell.record();
+        return record != null
+                && record.id() != null
+                && gets(cell)
+                && cell.offset() >= reader.knownFrom()
+                && reader.reads().stream().noneMatch(read -> read.offset() == cell.offset());
+    }
+
+    /// Whether more than one member has read records of the row.
+    boolean isShared() {
+        return cells.stream()
+                        .flatMap(cell -> of(cell).stream())
+                        .map(Read::consumer)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /// Two reads, of which the second did not simply follow the first.
+    record Break(Read before, Read after) {
+        boolean goesBack() {
+            return after.offset() <= before.offset();
+        }
+
+        boolean changesMember() {
+            return !after.consumer().equals(before.consumer());
+        }
+    }
+
+    /// The last time that another member took over, or that the group went back or skipped records.
+    @Nullable Break lastBreak() {
+        List<Read> reads = reader.reads();
+        for (int i = reads.size() - 1; i > 0; i--) {
+            Break step = new Break(reads.get(i - 1), reads.get(i));
+            if (step.goesBack() || step.changesMember() || skips(step)) {
+                return step;
+            }
+        }
+        return null;
+    }
+
+    private boolean skips(Break step) {
+        return cells.stream()
+                .filter(cell ->
+                        step.before.offset() < cell.offset() && cell.offset() < step.after.offset())
+                .anyMatch(this::hasSkipped);
+    }
+}

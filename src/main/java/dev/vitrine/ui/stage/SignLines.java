@@ -1,0 +1,144 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogTrack;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The lines above and below one row of named cells, and the places in them that signs have taken.
+final class SignLines {
+    /// The height of a sign in a line that is high enough.
+    private static final double SIGN = DrawingBuilder.PILL_HEIGHT;
+
+    /// Between two signs of a line.
+    private static final double APART = 2;
+
+    /// How far signs may reach into the padding of the card.
+    private static final double REACH = 6;
+
+    private final LogDrawing log;
+    private final double top;
+    private final double line;
+    private final double above;
+    private final double spare;
+    private final int count;
+    private final List<Box> taken = new ArrayList<>();
+    private final List<Box> wanted = new ArrayList<>();
+
+    SignLines(LogDrawing log, StageContent content) {
+        ReaderRoom room = content.readerRoom();
+        this.log = log;
+        this.top = log.track().box().bottom() + RecordMeasures.belowCells(content);
+        this.line = room.line();
+        this.above = room.above(content);
+        this.spare = room.spare(content);
+        this.count = ReaderRoom.lines(content);
+    }
+
+    LogDrawing log() {
+        return log;
+    }
+
+    LogTrack track() {
+        return log.track();
+    }
+
+    DrawingBuilder drawing() {
+        return log.track().drawing();
+    }
+
+    Subject replica() {
+        ReplicaView view = log.row().log();
+        return new Subject.OfReplica(view.id().topic(), view.id().partition(), view.node());
+    }
+
+    /// The n-th line below the cells, from 0.
+    Box below(int n) {
+        double height = Math.min(SIGN, line);
+        return across(top + (n + 1) * line - height, height);
+    }
+
+    boolean hasOneLine() {
+        return count == 1;
+    }
+
+    /// The line above the cells; null on a tight stage.
+    @Nullable Box above() {
+        return above == 0 ? null : across(track().box().y() - above, SIGN);
+    }
+
+    /// The line below those of the groups; null if there is none.
+    @Nullable Box spare() {
+        return spare == 0 ? null : across(top + count * line + 2, spare - 2);
+    }
+
+    private Box across(double y, double height) {
+        Box cells = track().box();
+        return new Box(cells.x() - REACH, y, cells.width() + 2 * REACH, height);
+    }
+
+    /// A part of a line.
+    static Box in(Box line, double x, double width) {
+        return new Box(x, line.y(), width, line.height());
+    }
+
+    /// The part of a line at some cells.
+    ///
+    /// @param to exclusive
+    Box at(Box line, long from, long to) {
+        double x = track().cell(from).x();
+        return in(line, x, track().cell(to - 1).right() - x);
+    }
+
+    /// Takes a place if it is within the row and no sign has it.
+    boolean take(Box box) {
+        Box all = across(box.y(), box.height());
+        boolean isFree = box.x() >= all.x() && box.right() <= all.right() && !touches(box, taken);
+        if (isFree) {
+            taken.add(box);
+        }
+        return isFree;
+    }
+
+    /// Notes the place of a tick. Ticks come last, so that a sign without another place can cover
+    /// them.
+    void want(Box box) {
+        wanted.add(box);
+    }
+
+    /// Like [#take], but it leaves the places of ticks free.
+    boolean takeUnwanted(Box box) {
+        return !touches(box, wanted) && take(box);
+    }
+
+    private static boolean touches(Box box, List<Box> others) {
+        Box wider = in(box, box.x() - APART, box.width() + 2 * APART);
+        return others.stream().anyMatch(wider::overlaps);
+    }
+
+    /// Adds the element of a sign. A click selects the first thing that it is about.
+    void describe(String id, String text, String tip, Box box, SignMeaning meaning) {
+        String state = meaning.sign() == null ? "" : meaning.sign().name();
+        Subject subject = meaning.about().getFirst();
+        drawing()
+                .add(
+                        new DrawnElement(
+                                        id,
+                                        DrawnElement.Role.READING,
+                                        text,
+                                        state,
+                                        tip,
+                                        box,
+                                        subject)
+                                .with(meaning));
+    }
+}

@@ -1,0 +1,138 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.stage.ReaderMarks.Reader;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Draws brackets at the records that a group has not read yet: at those that it has committed
+/// anyway, and at those that wait for it.
+record WaitingBrackets(SignLines lines, Box line, Readings readings) {
+    private static final double HOOK = 5;
+    private static final double WIDTH = 1.5;
+    private static final double GAP = 12;
+
+    /// @param position the group's mark in its line; null for none
+    void draw(StageOptions options, @Nullable Box position) {
+        if (options.explains(Term.COMMITTED_OFFSET)) {
+            onlyCommitted(position);
+        }
+        if (options.explains(Term.LAG)) {
+            waiting(position);
+        }
+    }
+
+    private void onlyCommitted(@Nullable Box position) {
+        List<Cell> cells = readings.cells().stream().filter(readings::isOnlyCommitted).toList();
+        if (cells.isEmpty()) {
+            return;
+        }
+        Reader reader = readings.reader();
+        String count = count(Math.max(reader.passed(), reader.knownFrom()), reader.committed());
+        draw(
+                Sign.UNREAD,
+                Ink.WARNING_TEXT,
+                List.of(say("%s committed, but not read", count), say("%s not read", count)),
+                cells,
+                position);
+    }
+
+    private void waiting(@Nullable Box position) {
+        Reader reader = readings.reader();
+        long from = Math.max(readings.next(), reader.committed());
+        long to = lines.log().row().log().highWatermark();
+        List<Cell> cells =
+                readings.cells().stream()
+                        .filter(cell ->
+                                from <= cell.offset() && cell.offset() < to && readings.gets(cell))
+                        .toList();
+        if (from >= 0 && !cells.isEmpty()) {
+            String text = say("%s waiting", count(from, to));
+            draw(Sign.LAG, reader.textInk(), List.of(text), cells, position);
+        }
+    }
+
+    /// The records between two offsets. Outside the row each offset counts as one.
+    private String count(long from, long to) {
+        ReplicaView log = lines.log().row().log();
+        long first = Math.max(from, log.logStartOffset());
+        long end = Math.min(to, log.logEndOffset());
+        long others =
+                readings.cells().stream()
+                        .filter(cell ->
+                                first <= cell.offset()
+                                        && cell.offset() < end
+                                        && !readings.gets(cell))
+                        .count();
+        return NumberFormats.grouped(end - first - others);
+    }
+
+    /// @param texts the first one that fits is written
+    private void draw(
+            Sign sign, Ink ink, List<String> texts, List<Cell> cells, @Nullable Box position) {
+        long from = cells.getFirst().offset();
+        long to = cells.getLast().offset() + 1;
+        Box span = lines.at(line, from, to);
+        for (String text : texts) {
+            double width = lines.drawing().width(text, TextStyle.STRONG);
+            for (Box place : places(span, width, position)) {
+                if (lines.takeUnwanted(place)) {
+                    Tint on = lines.track().on();
+                    lines.drawing()
+                            .label(place.x(), place.centreY() + 1, text, TextStyle.STRONG, ink, on);
+                    bracket(span, ink);
+                    Reader reader = readings.reader();
+                    lines.drawing()
+                            .sign(
+                                    lines.log().row().id(sign.word() + "-" + reader.group().name()),
+                                    text,
+                                    span.union(place),
+                                    reader.meaning(sign, ink, lines.replica()).at(from, to));
+                    return;
+                }
+            }
+        }
+    }
+
+    private List<Box> places(Box span, double width, @Nullable Box position) {
+        List<Box> places = new ArrayList<>();
+        Box middle = SignLines.in(line, Math.rint(span.centreX() - width / 2), width);
+        if (position == null || position.right() + GAP <= middle.x()) {
+            places.add(middle);
+        } else {
+            places.add(SignLines.in(line, position.right() + GAP, width));
+        }
+        places.add(SignLines.in(line, span.x(), width));
+        Box spare = lines.spare();
+        if (spare != null) {
+            places.add(SignLines.in(spare, middle.x(), width));
+        }
+        return places;
+    }
+
+    private void bracket(Box span, Ink ink) {
+        double y = span.y();
+        lines.drawing()
+                .add(
+                        new Shape.Path(
+                                List.of(span.x(), span.x(), span.right(), span.right()),
+                                List.of(y - HOOK, y, y, y - HOOK),
+                                WIDTH,
+                                Tint.of(ink),
+                                Shape.Dash.SOLID));
+    }
+}
