@@ -335,6 +335,12 @@ public sealed interface Event {
     record LogStartMoved(int node, long atMs, String topic, int partition, long logStartOffset)
             implements Event {}
 
+    /// This node's log has other segments now. Only a log with small segments reports them.
+    ///
+    /// @param baseOffsets where the newest segments begin; the last is the active one
+    record SegmentsChanged(int node, long atMs, String topic, int partition, List<Long> baseOffsets)
+            implements Event {}
+
     /// A segment of this node's log was deleted.
     record SegmentDeleted(
             int node,

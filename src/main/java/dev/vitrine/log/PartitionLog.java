@@ -154,6 +154,14 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /// The offset of the next record.
+    /// Where the newest segments begin, oldest first. The last is the active one.
+    public List<Long> baseOffsets(int segmentsMax) {
+        List<Segment> all = segments.all();
+        return all.subList(Math.max(0, all.size() - segmentsMax), all.size()).stream()
+                .map(Segment::baseOffset)
+                .toList();
+    }
+
     public long logEndOffset() {
         return active().nextOffset();
     }

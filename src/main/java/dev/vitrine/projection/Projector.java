@@ -110,6 +110,7 @@ public final class Projector implements Copyable {
             case Event.DuplicateBatchReceived e -> topics.duplicateReceived(e);
             case Event.HighWatermarkMoved e -> topics.highWatermarkMoved(e);
             case Event.LogStartMoved e -> topics.logStartMoved(e);
+            case Event.SegmentsChanged e -> topics.segmentsChanged(e);
             case Event.SegmentDeleted e -> topics.segmentDeleted(e);
             case Event.LogCompacted e -> topics.compacted(e);
             case Event.LogCut e ->

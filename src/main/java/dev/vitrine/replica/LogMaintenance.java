@@ -99,6 +99,7 @@ final class LogMaintenance {
         if (run.compaction.step()) {
             return now + STEP_PAUSE_MS;
         }
+        run.partition.onCompactionEnded();
         if (run.compaction.isDone()) {
             emit(run.partition, run.compaction.outcome());
         }

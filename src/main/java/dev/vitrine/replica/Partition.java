@@ -399,6 +399,11 @@ public final class Partition {
         replica.retain(trash, budget);
     }
 
+    /// A compaction has ended. It may have joined segments.
+    void onCompactionEnded() {
+        replica.emitSegments();
+    }
+
     // ---- common ---------------------------------------------------------------------------------
 
     public void await(DelayedOperation operation) {

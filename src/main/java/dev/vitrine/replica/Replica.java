@@ -18,6 +18,13 @@ final class Replica {
     /// Aborted transactions that are named when the log is opened; older ones are left out.
     private static final int ABORTED_MAX = 1_000;
 
+    /// A log reports its segments if they are at most this large. A larger one has too many records
+    /// for a picture.
+    private static final int SMALL_SEGMENT_BYTES = 4 << 20;
+
+    /// So many segments are reported, the newest ones.
+    private static final int SEGMENTS_MAX = 24;
+
     private final int nodeId;
     private final PartitionLog log;
     private final Environment env;
@@ -31,6 +38,9 @@ final class Replica {
 
     /// Where a transaction held readers back when [#wakeCommitted] ran last; -1 when none did.
     private long heldBackAt = -1;
+
+    /// The base offsets of the last [Event.SegmentsChanged]; empty before the first.
+    private List<Long> reportedSegments = List.of();
 
     /// @param highWatermark the last one in the checkpoint file
     Replica(
@@ -57,6 +67,7 @@ final class Replica {
                         log.logEndOffset(),
                         log.epochs(),
                         log.transactions(ABORTED_MAX)));
+        emitSegments();
     }
 
     int nodeId() {
@@ -99,6 +110,7 @@ final class Replica {
     }
 
     void emitAppended(long baseOffset, long lastOffset, int leaderEpoch, int batches, int bytes) {
+        emitSegments();
         emit(
                 new Event.RecordsAppended(
                         nodeId,
@@ -110,6 +122,18 @@ final class Replica {
                         leaderEpoch,
                         batches,
                         bytes));
+    }
+
+    /// Reports the segments if they have changed.
+    void emitSegments() {
+        if (reportedSegments.isEmpty() && log.config().segmentBytes() > SMALL_SEGMENT_BYTES) {
+            return;
+        }
+        List<Long> now = log.baseOffsets(SEGMENTS_MAX);
+        if (!now.equals(reportedSegments)) {
+            reportedSegments = now;
+            emit(new Event.SegmentsChanged(nodeId, nowMs(), topic(), partition(), now));
+        }
     }
 
     void emitTransactions(List<Event.LogTransaction> changed) {
@@ -132,6 +156,7 @@ final class Replica {
     ///
     /// @param from its end before
     void onTruncated(long from) {
+        emitSegments();
         emit(
                 new Event.LogTruncated(
                         nodeId, nowMs(), topic(), partition(), log.logEndOffset(), from));
@@ -205,6 +230,7 @@ final class Replica {
         if (log.logStartOffset() != start) {
             emitStart();
         }
+        emitSegments();
     }
 
     void emitStart() {

@@ -3,6 +3,7 @@ package dev.vitrine.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.env.Environment;
+import dev.vitrine.config.Settings;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.event.Reason;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /// Broker 1's replica of a partition with three, as its leader and as a follower.
@@ -82,6 +84,21 @@ final class PartitionTest {
                         new Event.RecordsAppended(1, nowMs, "orders", 2, 0, 1, 1, 1, bytes),
                         new Event.FollowerAdvanced(1, nowMs, "orders", 2, 2, 2),
                         new Event.HighWatermarkMoved(1, nowMs, "orders", 2, 2));
+    }
+
+    @Test
+    void smallSegmentsAreReportedWhenTheyChange() {
+        String twoBatches = Integer.toString(2 * batch(0, 0, 2).sizeInBytes());
+        Map<String, String> small = Map.of("internal.segment.bytes", twoBatches);
+        partition.log().configure(LogConfig.ofTopic(Settings.ofTopic(small, Settings.ofBroker(Map.of()))));
+        decide(List.of(1), 1, 1);
+        for (int i = 0; i < 5; i++) {
+            produce((short) 1, 2);
+        }
+        assertThat(told)
+                .filteredOn(Event.SegmentsChanged.class::isInstance)
+                .extracting(event -> ((Event.SegmentsChanged) event).baseOffsets())
+                .containsExactly(List.of(0L), List.of(0L, 4L), List.of(0L, 4L, 8L));
     }
 
     @Test

@@ -27,6 +27,7 @@ final class ReplicaFold implements Copyable {
     private List<Ghost> ghosts = List.of();
     private long compactedTo;
     private List<LogTransaction> transactions = List.of();
+    private List<Long> segments = List.of();
     private @Nullable ReplicaView view;
 
     /// @param lost of the partition
@@ -42,6 +43,7 @@ final class ReplicaFold implements Copyable {
         logEnd = event.logEndOffset();
         epochs = List.copyOf(event.epochs());
         transactions = List.copyOf(event.transactions());
+        segments = List.of();
         records().forEach(lost::stored);
         view = null;
     }
@@ -101,6 +103,11 @@ final class ReplicaFold implements Copyable {
     void logStartMoved(long to) {
         logStart = to;
         logEnd = Math.max(logEnd, to);
+        view = null;
+    }
+
+    void segmentsChanged(List<Long> baseOffsets) {
+        segments = List.copyOf(baseOffsets);
         view = null;
     }
 
@@ -176,7 +183,8 @@ final class ReplicaFold implements Copyable {
                             ghosts,
                             lost.among(epochs, new Range(logStart, logEnd)),
                             compactedTo,
-                            transactions);
+                            transactions,
+                            segments);
             view = made;
         }
         return made;

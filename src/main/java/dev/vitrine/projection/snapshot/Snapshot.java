@@ -335,6 +335,8 @@ public record Snapshot(
     ///   nothing was compacted since the first event
     /// @param transactions the open ones, and the newest [SnapshotLimits#LOG_TRANSACTIONS_MAX] that
     ///   have ended, by their first offsets
+    /// @param segments where the newest segments begin, the active one last; empty if the log does
+    ///   not report them
     public record ReplicaView(
             TopicPartition id,
             int node,
@@ -345,7 +347,8 @@ public record Snapshot(
             List<Ghost> ghosts,
             List<Range> lost,
             long compactedTo,
-            List<LogTransaction> transactions) {
+            List<LogTransaction> transactions,
+            List<Long> segments) {
         /// Below this offset everything is committed, and belongs to no transaction or to one that
         /// has ended. A consumer with `read_committed` reads up to there.
         public long lastStableOffset() {
@@ -403,7 +406,15 @@ public record Snapshot(
                             ghosts,
                             lost,
                             compactedTo,
-                            before(transactions, end));
+                            before(transactions, end),
+                            segmentsUpTo(end));
+        }
+
+        /// A segment begins with its first record, unless it is the only one.
+        private List<Long> segmentsUpTo(long end) {
+            return segments.stream()
+                    .filter(base -> end >= logEndOffset || base < end || base <= logStartOffset)
+                    .toList();
         }
     }
 

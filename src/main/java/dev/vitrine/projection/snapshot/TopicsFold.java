@@ -274,6 +274,14 @@ public final class TopicsFold implements Copyable {
         }
     }
 
+    public void segmentsChanged(Event.SegmentsChanged event) {
+        change(
+                event.topic(),
+                event.partition(),
+                event.node(),
+                replica -> replica.segmentsChanged(event.baseOffsets()));
+    }
+
     public void segmentDeleted(Event.SegmentDeleted event) {
         emitOfReplica(
                 event.topic(),

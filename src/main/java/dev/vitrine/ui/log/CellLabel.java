@@ -29,7 +29,7 @@ public record CellLabel(String text, TextStyle style) {
     private static final double HEIGHT_IN_LETTERS = 1.9;
 
     /// Large letters leave this much free at both sides together.
-    private static final double AIR = 6;
+    static final double AIR = 6;
 
     /// The label in the largest letters that suit a cell.
     static CellLabel of(String whole, Box cell, TextMeasure measure) {

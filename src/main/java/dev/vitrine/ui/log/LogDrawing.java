@@ -11,6 +11,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// Draws one replica's log: its records, its truncated records, the frames around highlighted
@@ -31,7 +32,7 @@ public record LogDrawing(LogRow row, LogTrack track) {
     public void draw(RecordHighlight wanted) {
         boolean isNamed = track.window().detail() == Detail.NAMED;
         if (isNamed) {
-            eachCell(new NamedCells(track, row.role())::draw);
+            eachCell(NamedCells.of(row, track)::draw);
         } else {
             row.runs(track.window()).forEach(this::draw);
         }
@@ -50,7 +51,7 @@ public record LogDrawing(LogRow row, LogTrack track) {
     /// Draws one cell as the logs in a window have it, for a legend.
     public static void sample(LogTrack track, Cell cell) {
         if (track.window().detail() == Detail.NAMED) {
-            new NamedCells(track, ReplicaRole.LEADER).draw(cell, track.box());
+            new NamedCells(track, ReplicaRole.LEADER, Set.of(), false).draw(cell, track.box());
         } else {
             new SmallCells(track, ReplicaRole.LEADER).draw(cell, track.box(), 1, 1);
         }

@@ -10,7 +10,10 @@ import dev.vitrine.ui.theme.Ink;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 
 /// What there is to draw of one replica's log. Only this class works out the state of a record.
@@ -22,6 +25,7 @@ import java.util.function.LongUnaryOperator;
 /// @param truncations those that are shown
 /// @param marks those that have a line in this row
 /// @param records null if none are read. Then the cost of a row does not grow with its cells.
+/// @param isCompacted whether it shows which records are out of date
 public record LogRow(
         ReplicaView log,
         ReplicaRole role,
@@ -30,12 +34,26 @@ public record LogRow(
         int hue,
         List<Truncation> truncations,
         List<LogMark> marks,
-        @Nullable LogRecords records) {
+        @Nullable LogRecords records,
+        boolean isCompacted) {
     /// An offset that no log reaches.
     public static final long NEVER = Long.MAX_VALUE;
 
     /// Each cell has the hue of its leader epoch.
     public static final int BY_EPOCH = -1;
+
+    /// A row that shows no record as out of date.
+    public LogRow(
+            ReplicaView log,
+            ReplicaRole role,
+            long committedTo,
+            long divergesFrom,
+            int hue,
+            List<Truncation> truncations,
+            List<LogMark> marks,
+            @Nullable LogRecords records) {
+        this(log, role, committedTo, divergesFrom, hue, truncations, marks, records, false);
+    }
 
     /// The state of the record at an offset before the log's end.
     public RecordState state(long offset) {
@@ -89,6 +107,26 @@ public record LogRow(
     /// The cells in a window: the records of the log, then the truncated ones.
     public List<Cell> cells(OffsetWindow window) {
         return cells(window, offset -> offset + 1);
+    }
+
+    /// The offsets in a window whose key has a newer record there. Only a compacted log has some.
+    public Set<Long> outOfDate(OffsetWindow window) {
+        Set<Long> offsets = new TreeSet<>();
+        if (!isCompacted) {
+            return offsets;
+        }
+        Set<String> newer = new HashSet<>();
+        for (Cell cell : cells(window).reversed()) {
+            RecordRow record = cell.record();
+            boolean counts =
+                    cell.state() == RecordState.COMMITTED
+                            && (cell.part() == TransactionPart.NONE
+                                    || cell.part() == TransactionPart.COMMITTED);
+            if (counts && record != null && RecordText.hasWholeKey(record) && !newer.add(record.key())) {
+                offsets.add(cell.offset());
+            }
+        }
+        return offsets;
     }
 
     /// The cells in a window, with neighbours that look the same without their texts as one run.

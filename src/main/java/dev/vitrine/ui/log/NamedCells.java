@@ -1,19 +1,26 @@
 package dev.vitrine.ui.log;
 
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Set;
+
 /// Draws cells with the text of their record.
 ///
 /// Committed records are filled, others have a dashed edge. Lost and truncated records are struck
 /// out. A record of an open transaction has a frame, and one of an aborted transaction has stripes.
-record NamedCells(LogTrack track, ReplicaRole role) {
+///
+/// @param outOfDate the offsets whose cells are grey, with room for a word at their foot
+/// @param showsValues whether cells have a second line, with the value below the key
+record NamedCells(LogTrack track, ReplicaRole role, Set<Long> outOfDate, boolean showsValues) {
     static final double RADIUS = 5;
     private static final double EDGE = 1.5;
     private static final double OFFLINE_SHARE = 0.3;
@@ -21,6 +28,32 @@ record NamedCells(LogTrack track, ReplicaRole role) {
 
     /// How much of a leader's cell has the hue for text. White letters are readable on it.
     private static final double DEEP = 0.65;
+
+    private static final double OUT_OF_DATE_SHARE = 0.16;
+
+    /// The room for a key and a value.
+    private static final double TWO_LINES = 34;
+
+    /// A row shows its values only if they all fit.
+    static NamedCells of(LogRow row, LogTrack track) {
+        double room = track.window().cellWidth() - CellLabel.AIR;
+        boolean fit =
+                track.box().height() >= TWO_LINES
+                        && row.cells(track.window()).stream()
+                                .filter(cell -> !cell.isTombstone())
+                                .allMatch(cell ->
+                                        track.drawing().width(value(cell), TextStyle.BODY) <= room);
+        return new NamedCells(track, row.role(), row.outOfDate(track.window()), fit);
+    }
+
+    private static String value(Cell cell) {
+        RecordRow record = cell.record();
+        return record == null ? "" : RecordText.belowKey(record);
+    }
+
+    private boolean isOutOfDate(Cell cell) {
+        return cell.ghost() == null && outOfDate.contains(cell.offset());
+    }
 
     void draw(Cell cell, Box box) {
         track.signs().add(cell);
@@ -48,10 +81,39 @@ record NamedCells(LogTrack track, ReplicaRole role) {
     private void filled(Cell cell, Box box) {
         Tint fill = fill(cell);
         Box inner = plate(cell, box, fill, null);
-        text(cell, inner, track.palette().letterOn(fill), fill);
+        double foot = isOutOfDate(cell) ? OutOfDateWords.heightIn(box) : 0;
+        Box above = new Box(inner.x(), inner.y(), inner.width(), inner.height() - foot);
+        Ink letters = track.palette().letterOn(fill);
+        if (!keyAndValue(cell, above, letters, fill)) {
+            text(cell, above, letters, fill);
+        }
+    }
+
+    /// @return whether the cell has both, and room for them
+    private boolean keyAndValue(Cell cell, Box box, Ink ink, Tint on) {
+        DrawingBuilder drawing = track.drawing();
+        String value = value(cell);
+        double room = box.width() - (cell.isTombstone() ? EDGE : CellLabel.AIR);
+        if (!showsValues
+                || value.isEmpty()
+                || box.height() < TWO_LINES
+                || drawing.width(value, TextStyle.BODY) > room) {
+            return false;
+        }
+        double lower = TextStyle.BODY.height();
+        Box upper = new Box(box.x(), box.y(), box.width(), box.height() - lower / 2);
+        CellLabel key = CellLabel.of(cell.text(), upper, drawing::width);
+        double keyY = box.centreY() - lower / 2;
+        double valueY = box.centreY() + key.style().height() / 2 + 1;
+        drawing.labelCentred(box.centreX(), keyY, key.text(), key.style(), Tint.of(ink), on);
+        drawing.labelCentred(box.centreX(), valueY, value, TextStyle.BODY, Tint.of(ink), on);
+        return true;
     }
 
     private Tint fill(Cell cell) {
+        if (isOutOfDate(cell)) {
+            return Tint.mix(Ink.MUTED, OUT_OF_DATE_SHARE, track.on());
+        }
         if (cell.isTombstone()) {
             boolean leads = role == ReplicaRole.LEADER;
             return leads ? Tint.of(Ink.MUTED) : Tint.mix(Ink.MUTED, 0.5, track.on());
@@ -65,7 +127,10 @@ record NamedCells(LogTrack track, ReplicaRole role) {
     }
 
     private void open(Cell cell, Box box, Ink edge, Ink letters) {
-        text(cell, plate(cell, box, null, Tint.of(edge)), letters, track.on());
+        Box inner = plate(cell, box, null, Tint.of(edge));
+        if (!keyAndValue(cell, inner, letters, track.on())) {
+            text(cell, inner, letters, track.on());
+        }
     }
 
     /// A tombstone has a round top and stands on the ground.

@@ -4,10 +4,15 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.run.RecordRow;
 
+import java.util.regex.Pattern;
+
 /// The short text of a record on its cell, and the long one in its tip.
 public final class RecordText {
     private static final String NO_KEY = "–";
     private static final String TOMBSTONE = "(tombstone)";
+
+    /// The dots that fill a value up to its size.
+    private static final Pattern FILLING = Pattern.compile(" [.…]+$");
 
     private RecordText() {}
 
@@ -46,6 +51,11 @@ public final class RecordText {
         return !row.key().isEmpty() && !row.key().equals(NO_KEY);
     }
 
+    /// Whether the row has the key itself, so that it can be compared with another.
+    static boolean hasWholeKey(RecordRow row) {
+        return hasKey(row) && !row.key().endsWith("…") && row.timestampMs() >= 0;
+    }
+
     static boolean isTombstone(RecordRow row) {
         return row.control() == null && row.value().equals(TOMBSTONE);
     }
@@ -58,6 +68,14 @@ public final class RecordText {
                 !id.isEmpty() && value.startsWith(id) ? value.substring(id.length()) : value;
         String plain = content.strip();
         return plain.chars().allMatch(letter -> letter == '.' || letter == '…') ? "" : plain;
+    }
+
+    /// What a large cell shows below the key; empty for nothing.
+    static String belowKey(RecordRow row) {
+        if (row.control() != null || !hasKey(row)) {
+            return "";
+        }
+        return isTombstone(row) ? say("no value") : FILLING.matcher(content(row)).replaceFirst("");
     }
 
     /// `key Ann, "2 pizzas"`

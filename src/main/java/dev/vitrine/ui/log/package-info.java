@@ -12,5 +12,7 @@
 ///    `NamedCells` for cells with a text ([RecordText], [CellLabel])
 /// 4. [LogLabels]: the numbers and words around the cells; [MarkNames]: the names of special
 ///    offsets below them
-/// 5. [Signs]: what was drawn, in words
+/// 5. [SegmentBoxes], [EmptyPlaces], [DeletedPlaces], [OutOfDateWords]: signs that span several
+///    named cells, with `CellSpans`
+/// 6. [Signs]: what was drawn, in words
 package dev.vitrine.ui.log;

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
@@ -9,6 +10,8 @@ import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.CellLabel;
 import dev.vitrine.ui.log.Detail;
 import dev.vitrine.ui.log.MarkNames;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.SegmentBoxes;
 import dev.vitrine.ui.log.Truncation;
 
 import java.util.List;
@@ -20,9 +23,10 @@ import java.util.stream.Stream;
 /// readers.
 ///
 /// @param title height of the title; 0 when the header of the card has it
+/// @param caption height of the segments' captions below the title; 0 when no segments are drawn
 /// @param cells the number of cells
 /// @param pitch from one cell to the next
-record RecordMeasures(double title, double cellHeight, int cells, double pitch) {
+record RecordMeasures(double title, double caption, double cellHeight, int cells, double pitch) {
     static final double PADDING = 15;
 
     /// Between two cells. The line of the high watermark fits in.
@@ -92,9 +96,11 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
     }
 
     static RecordMeasures of(TextMeasure measure, StageContent content, StageGeometry geometry) {
-        double width = width(geometry);
-        double pitch = narrowPitch(measure, content, width);
         double room = Math.floor(geometry.pitch() - around(content));
+        double caption = room - caption(content) >= CELL_MAX ? caption(content) : 0;
+        room -= caption;
+        double width = width(geometry) - (caption > 0 ? OffsetWindow.BREAKS_ROOM : 0);
+        double pitch = narrowPitch(measure, content, width);
         double title = title(content);
         double highest = CELL_MAX;
         if (geometry.grows()) {
@@ -107,7 +113,16 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
         }
         int cells = (int) Math.clamp(Math.floor(width / pitch), 1, RECORDS);
         return new RecordMeasures(
-                title, StageGeometry.clamp(room, CELL_MIN, highest), cells, pitch);
+                title, caption, StageGeometry.clamp(room, CELL_MIN, highest), cells, pitch);
+    }
+
+    /// The height that a row takes for segments, if it has room to spare.
+    static double caption(StageContent content) {
+        boolean hasSegments =
+                content.partitions().stream()
+                        .flatMap(partition -> partition.logs().stream())
+                        .anyMatch(log -> !log.segments().isEmpty());
+        return hasSegments && content.options().explains(Term.SEGMENT) ? SegmentBoxes.CAPTION : 0;
     }
 
     /// Whether the cards are wide enough for [#CELLS_MIN] named cells.
@@ -192,6 +207,6 @@ record RecordMeasures(double title, double cellHeight, int cells, double pitch) 
 
     /// The middle of the cells, from the top of the row.
     double centre() {
-        return title + cellHeight / 2;
+        return title + caption + cellHeight / 2;
     }
 }

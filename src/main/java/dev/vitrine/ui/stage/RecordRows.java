@@ -14,11 +14,14 @@ import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
+import org.jspecify.annotations.Nullable;
+
 /// Draws the rows of the cards at [ZoomLevel#RECORDS]: name and role, and below them the cells, the
 /// offsets and the readers.
 final class RecordRows {
     private static final double ROLE_GAP = 7;
     private static final double TITLE_LIFT = 2;
+    private static final double SEGMENT_FOOT = 3;
 
     private final DrawingBuilder drawing;
     private final StageContent content;
@@ -61,13 +64,13 @@ final class RecordRows {
         if (measures.title() > 0) {
             title(node, partition, x, band.y() + measures.title() / 2 - TITLE_LIFT, on);
         }
-        double top = band.y() + measures.title() + content.readerRoom().above(content);
+        double top = band.y() + centre() - measures.cellHeight() / 2;
         Box box = new Box(x, top, width, measures.cellHeight());
         ReplicaView log = partition.log(node.id());
         if (log == null) {
             return new Box(x, box.y(), measures.cellWidth(), box.height());
         }
-        StageLogs.Room room = new StageLogs.Room(box, measures.pitch(), measures.cells(), on);
+        StageLogs.Room room = new StageLogs.Room(box, measures.pitch(), measures.cells(), on, segments(band, box));
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
         if (partition.leader() == node.id()) {
             marks.draw(drawn);
@@ -76,6 +79,13 @@ final class RecordRows {
         long last = Math.clamp(log.logEndOffset() - 1, window.from(), window.to() - 1);
         double right = drawn.track().cell(last).right();
         return new Box(x, box.y(), right - x, box.height());
+    }
+
+    /// The room for the boxes of segments: from the title to below the offsets.
+    private @Nullable Box segments(Box band, Box cells) {
+        double top = band.y() + measures.title();
+        double bottom = cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS + SEGMENT_FOOT;
+        return measures.caption() > 0 ? new Box(cells.x(), top, cells.width(), bottom - top) : null;
     }
 
     private void title(NodeView node, PartitionView partition, double x, double y, Tint on) {

@@ -95,14 +95,14 @@ record RowCardLayout(
 
     private static RowCardLayout records(Load load, Air air) {
         double min = load.aroundCells() + RecordMeasures.CELL_MIN;
-        double max = load.aroundCells() + RecordMeasures.CELL_MAX;
+        double max = load.aroundCells() + load.optional() + RecordMeasures.CELL_MAX;
         return new RowCardLayout(max, min, min, 3, RECORDS_WIDTH_MIN, false, RECORD_ROWS_MIN, air);
     }
 
     /// One column of cards whose cells are higher than [RecordMeasures#CELL_MAX].
     private static RowCardLayout large(Load load) {
         double min = load.aroundCells() + RecordMeasures.CELL_MAX;
-        double max = load.aroundCells() + RecordMeasures.LARGE_MAX + RecordMeasures.AIR_MAX;
+        double max = load.aroundCells() + load.optional() + RecordMeasures.LARGE_MAX + RecordMeasures.AIR_MAX;
         Air air = load.brokers() == 1 && load.rows() <= ROOMY_ROWS_MAX ? Air.ALONE : Air.WIDE;
         return new RowCardLayout(max, min, min, 1, RECORDS_WIDTH_MIN, false, RECORD_ROWS_MIN, air);
     }

@@ -60,17 +60,19 @@ record StageGeometry(
     /// @param rows partitions on the fullest card
     /// @param withFoot whether cards have a last row for internal topics
     /// @param aroundCells the height of a row without its cells at [ZoomLevel#RECORDS]
+    /// @param optional what such a row takes in addition, where there is room
     /// @param grows whether cells get larger where there is room
     record Load(
             int brokers,
             int rows,
             boolean withFoot,
             double aroundCells,
+            double optional,
             Sides sides,
             boolean grows) {
         /// With both side columns, and with small cells.
         Load(int brokers, int rows, boolean withFoot, double aroundCells) {
-            this(brokers, rows, withFoot, aroundCells, Sides.BOTH, false);
+            this(brokers, rows, withFoot, aroundCells, 0, Sides.BOTH, false);
         }
 
         Load {

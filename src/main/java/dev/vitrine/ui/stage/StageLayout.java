@@ -327,6 +327,7 @@ public final class StageLayout implements DrawingSource {
                 content.rowsMax(),
                 content.hasInternal(),
                 RecordMeasures.around(content),
+                RecordMeasures.caption(content),
                 grows ? sides(content) : StageGeometry.Sides.BOTH,
                 grows);
     }

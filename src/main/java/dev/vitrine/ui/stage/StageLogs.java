@@ -13,7 +13,11 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.DeletedPlaces;
 import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.EmptyPlaces;
+import dev.vitrine.ui.log.OutOfDateWords;
+import dev.vitrine.ui.log.SegmentBoxes;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogLabels;
 import dev.vitrine.ui.log.LogMark;
@@ -26,6 +30,8 @@ import dev.vitrine.ui.log.Truncation;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +53,12 @@ record StageLogs(
     ///
     /// @param pitch from one cell to the next
     /// @param on the background
-    record Room(Box box, double pitch, int columns, Tint on) {}
+    /// @param segments the top and the bottom of the segments' boxes; null for none
+    record Room(Box box, double pitch, int columns, Tint on, @Nullable Box segments) {
+        Room(Box box, double pitch, int columns, Tint on) {
+            this(box, pitch, columns, on, null);
+        }
+    }
 
     LogDrawing draw(
             NodeView node, PartitionView partition, ReplicaView log, Room room, Signs signs) {
@@ -72,13 +83,20 @@ record StageLogs(
                         first,
                         scroll.columns(),
                         !isNamed && showsHighWatermark(node) && high > first ? high : LogRow.NEVER);
+        Box boxes = log.segments().isEmpty() ? null : room.segments;
+        window = boxes == null ? window : window.brokenAt(log.segments());
         LogRow row = row(node, partition, log, window);
         LogTrack track = new LogTrack(drawing, palette, room.box, window, room.on, signs);
         LogDrawing drawn = new LogDrawing(row, track);
+        if (isNamed) {
+            belowNamedCells(partition, drawn, boxes);
+        }
         drawn.draw(wanted);
 
         LogLabels labels = new LogLabels(row, track);
         if (isNamed) {
+            new DeletedPlaces(row, track).draw();
+            new OutOfDateWords(row, track).draw();
             labelNamedCells(labels, room.box);
             new StageLogElements(drawn).add();
         } else {
@@ -96,6 +114,29 @@ record StageLogs(
             signs.add(Signs.NO_LEADER);
         }
         return drawn;
+    }
+
+    /// Draws the segments, and the empty places where no words follow the last record.
+    private static void belowNamedCells(
+            PartitionView partition, LogDrawing drawn, @Nullable Box boxes) {
+        long to = drawn.track().window().to();
+        if (boxes != null) {
+            SegmentBoxes segments =
+                    new SegmentBoxes(drawn.row(), drawn.track(), boxes.y(), boxes.bottom());
+            segments.draw();
+            to = segments.end();
+        }
+        boolean isAlone = partition.logs().size() == 1 && drawn.row().marks().isEmpty();
+        if (drawn.row().truncations().isEmpty() && (isAlone || LogScroll.end(partition) == 0)) {
+            new EmptyPlaces(drawn.row(), drawn.track()).draw(to);
+        }
+    }
+
+    private boolean isCompacted(PartitionView partition) {
+        return content.topics().stream()
+                .filter(topic -> topic.name().equals(partition.id().topic()))
+                .anyMatch(topic ->
+                        topic.configs().getOrDefault("cleanup.policy", "").contains("compact"));
     }
 
     private LogRow row(
@@ -124,7 +165,8 @@ record StageLogs(
                 byEpoch ? LogRow.BY_EPOCH : content.hue(partition.id()),
                 truncation(partition, log),
                 marks,
-                needsRecords ? contents : null);
+                needsRecords ? contents : null,
+                isCompacted(partition));
     }
 
     private boolean showsHighWatermark(NodeView node) {

@@ -111,7 +111,7 @@ final class RecordFlowTest {
                                                 log.ghosts(),
                                                 log.lost(),
                                                 log.compactedTo(),
-                                                log.transactions()))
+                                                log.transactions(), log.segments()))
                                 .toList());
         List<TopicView> topics =
                 before.topics().stream()

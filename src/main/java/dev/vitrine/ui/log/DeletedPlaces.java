@@ -1,0 +1,44 @@
+package dev.vitrine.ui.log;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.List;
+
+/// Draws the places of records that retention or compaction has deleted: one hollow box for
+/// neighbours, with the word "deleted". It covers the dashes of their cells.
+public record DeletedPlaces(LogRow row, LogTrack track) {
+    private static final double EDGE = 1.5;
+
+    /// From this height on the word is larger.
+    private static final double LARGE_FROM = 34;
+
+    public void draw() {
+        CellSpans spans = new CellSpans(row, track);
+        DrawingBuilder drawing = track.drawing();
+        String word = say("deleted");
+        Ink ink = row.role() == ReplicaRole.GONE ? Ink.DEAD_TEXT : Ink.TEXT;
+        for (Range span : spans.where(offset -> row.state(offset) == RecordState.DELETED)) {
+            Box box = spans.box(span);
+            Tint on = track.on();
+            Tint edge = Tint.of(Ink.FAINT);
+            drawing.add(new Shape.Plate(box, NamedCells.RADIUS, on, edge, EDGE, Shape.Dash.DASHED));
+            boolean isLarge = box.height() >= LARGE_FROM && span.size() > 1;
+            TextStyle style = isLarge ? TextStyle.HEADING : TextStyle.BODY;
+            if (spans.fitting(List.of(word), style, box.width() - 2 * EDGE).isEmpty()) {
+                drawing.add(new Shape.Icon(Shape.Glyph.DASH, box, edge));
+            } else {
+                drawing.labelCentred(box.centreX(), box.centreY(), word, style, Tint.of(ink), on);
+            }
+            spans.name(Sign.DELETED, span, word, box, Ink.TEXT);
+        }
+    }
+}
