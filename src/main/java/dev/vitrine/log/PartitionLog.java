@@ -153,8 +153,8 @@ public final class PartitionLog implements AutoCloseable {
         return startOffset > segments.first().baseOffset();
     }
 
-    /// The offset of the next record.
-    /// Where the newest segments begin, oldest first. The last is the active one.
+    /// The offset of the next record. Where the newest segments begin, oldest first. The last is
+    /// the active one.
     public List<Long> baseOffsets(int segmentsMax) {
         List<Segment> all = segments.all();
         return all.subList(Math.max(0, all.size() - segmentsMax), all.size()).stream()

@@ -2,8 +2,8 @@ package dev.vitrine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.env.Environment;
 import dev.vitrine.config.Settings;
+import dev.vitrine.env.Environment;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.event.Reason;
@@ -90,7 +90,9 @@ final class PartitionTest {
     void smallSegmentsAreReportedWhenTheyChange() {
         String twoBatches = Integer.toString(2 * batch(0, 0, 2).sizeInBytes());
         Map<String, String> small = Map.of("internal.segment.bytes", twoBatches);
-        partition.log().configure(LogConfig.ofTopic(Settings.ofTopic(small, Settings.ofBroker(Map.of()))));
+        partition
+                .log()
+                .configure(LogConfig.ofTopic(Settings.ofTopic(small, Settings.ofBroker(Map.of()))));
         decide(List.of(1), 1, 1);
         for (int i = 0; i < 5; i++) {
             produce((short) 1, 2);

@@ -13,7 +13,14 @@ public record EmptyPlaces(LogRow row, LogTrack track) {
         Tint edge = Tint.mix(Ink.FAINT, STRENGTH, track.on());
         for (long at = Math.max(track.window().from(), row.end()); at < to; at++) {
             track.drawing()
-                    .add(new Shape.Plate(track.cell(at), NamedCells.RADIUS, null, edge, 1, Shape.Dash.DOTTED));
+                    .add(
+                            new Shape.Plate(
+                                    track.cell(at),
+                                    NamedCells.RADIUS,
+                                    null,
+                                    edge,
+                                    1,
+                                    Shape.Dash.DOTTED));
         }
     }
 }

@@ -122,7 +122,10 @@ public record LogRow(
                     cell.state() == RecordState.COMMITTED
                             && (cell.part() == TransactionPart.NONE
                                     || cell.part() == TransactionPart.COMMITTED);
-            if (counts && record != null && RecordText.hasWholeKey(record) && !newer.add(record.key())) {
+            if (counts
+                    && record != null
+                    && RecordText.hasWholeKey(record)
+                    && !newer.add(record.key())) {
                 offsets.add(cell.offset());
             }
         }

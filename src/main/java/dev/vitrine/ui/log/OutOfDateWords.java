@@ -31,13 +31,16 @@ public record OutOfDateWords(LogRow row, LogTrack track) {
         String whole = say("out of date");
         for (Range span : spans.where(row.outOfDate(track.window())::contains)) {
             Box cells = spans.box(span);
-            String text = spans.fitting(List.of(whole, say("old")), TextStyle.STRONG, cells.width() - 4);
+            String text =
+                    spans.fitting(List.of(whole, say("old")), TextStyle.STRONG, cells.width() - 4);
             if (heightIn(cells) > 0 && !text.isEmpty()) {
                 Box band = new Box(cells.x(), cells.bottom() - HEIGHT, cells.width(), HEIGHT);
                 Tint fill = Tint.of(Ink.MUTED);
-                drawing.add(new Shape.Plate(band, NamedCells.RADIUS, fill, null, 0, Shape.Dash.SOLID));
+                drawing.add(
+                        new Shape.Plate(band, NamedCells.RADIUS, fill, null, 0, Shape.Dash.SOLID));
                 Tint letters = Tint.of(track.palette().letterOn(fill));
-                drawing.labelCentred(band.centreX(), band.centreY(), text, TextStyle.STRONG, letters, fill);
+                drawing.labelCentred(
+                        band.centreX(), band.centreY(), text, TextStyle.STRONG, letters, fill);
             }
             spans.name(Sign.OUT_OF_DATE, span, whole, cells, Ink.MUTED);
         }

@@ -64,7 +64,14 @@ public record SegmentBoxes(LogRow row, LogTrack track, double top, double bottom
             // This covers the right edge and its corners.
             Box end = new Box(box.right() - RADIUS, top - 1, RADIUS + 1, box.height() + 2);
             drawing.add(new Shape.Plate(end, 0, track.on(), null, 0, Shape.Dash.SOLID));
-            drawing.add(new Shape.Plate(new Box(end.x(), top, RADIUS, box.height()), 0, fill, null, 0, Shape.Dash.SOLID));
+            drawing.add(
+                    new Shape.Plate(
+                            new Box(end.x(), top, RADIUS, box.height()),
+                            0,
+                            fill,
+                            null,
+                            0,
+                            Shape.Dash.SOLID));
         }
         List<String> captions =
                 isActive
@@ -74,6 +81,7 @@ public record SegmentBoxes(LogRow row, LogTrack track, double top, double bottom
         if (!caption.isEmpty()) {
             drawing.label(cells.x(), top + CAPTION / 2, caption, TextStyle.NAME, ink, fill);
         }
-        spans.name(isActive ? Sign.ACTIVE_SEGMENT : Sign.SEGMENT, span, captions.getFirst(), box, ink);
+        spans.name(
+                isActive ? Sign.ACTIVE_SEGMENT : Sign.SEGMENT, span, captions.getFirst(), box, ink);
     }
 }

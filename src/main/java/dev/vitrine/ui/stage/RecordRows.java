@@ -70,7 +70,9 @@ final class RecordRows {
         if (log == null) {
             return new Box(x, box.y(), measures.cellWidth(), box.height());
         }
-        StageLogs.Room room = new StageLogs.Room(box, measures.pitch(), measures.cells(), on, segments(band, box));
+        StageLogs.Room room =
+                new StageLogs.Room(
+                        box, measures.pitch(), measures.cells(), on, segments(band, box));
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
         if (partition.leader() == node.id()) {
             marks.draw(drawn);
@@ -84,7 +86,8 @@ final class RecordRows {
     /// The room for the boxes of segments: from the title to below the offsets.
     private @Nullable Box segments(Box band, Box cells) {
         double top = band.y() + measures.title();
-        double bottom = cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS + SEGMENT_FOOT;
+        double bottom =
+                cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS + SEGMENT_FOOT;
         return measures.caption() > 0 ? new Box(cells.x(), top, cells.width(), bottom - top) : null;
     }
 

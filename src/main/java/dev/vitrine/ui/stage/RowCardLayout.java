@@ -102,7 +102,11 @@ record RowCardLayout(
     /// One column of cards whose cells are higher than [RecordMeasures#CELL_MAX].
     private static RowCardLayout large(Load load) {
         double min = load.aroundCells() + RecordMeasures.CELL_MAX;
-        double max = load.aroundCells() + load.optional() + RecordMeasures.LARGE_MAX + RecordMeasures.AIR_MAX;
+        double max =
+                load.aroundCells()
+                        + load.optional()
+                        + RecordMeasures.LARGE_MAX
+                        + RecordMeasures.AIR_MAX;
         Air air = load.brokers() == 1 && load.rows() <= ROOMY_ROWS_MAX ? Air.ALONE : Air.WIDE;
         return new RowCardLayout(max, min, min, 1, RECORDS_WIDTH_MIN, false, RECORD_ROWS_MIN, air);
     }

@@ -19,6 +19,7 @@ public final class ReplicaViews {
             long end,
             List<EpochStart> epochs,
             List<Ghost> ghosts) {
-        return new ReplicaView(id, node, start, end, end, epochs, ghosts, List.of(), 0, List.of(), List.of());
+        return new ReplicaView(
+                id, node, start, end, end, epochs, ghosts, List.of(), 0, List.of(), List.of());
     }
 }

@@ -43,7 +43,8 @@ class RoomOnTheStageTest {
     }
 
     private void segments(Long... baseOffsets) {
-        script.emit(new Event.SegmentsChanged(1, script.nowMs(), "orders", 0, List.of(baseOffsets)));
+        script.emit(
+                new Event.SegmentsChanged(1, script.nowMs(), "orders", 0, List.of(baseOffsets)));
     }
 
     private Drawing draw() {
@@ -51,7 +52,14 @@ class RoomOnTheStageTest {
         stage.setOptions(new StageOptions(true, terms, List.of()));
         stage.setContents(records);
         DrawingInput input =
-                new DrawingInput(script.snapshot(), script.nowMs(), WIDTH, 440, 0, null, Theme.LIGHT.palette());
+                new DrawingInput(
+                        script.snapshot(),
+                        script.nowMs(),
+                        WIDTH,
+                        440,
+                        0,
+                        null,
+                        Theme.LIGHT.palette());
         return Fx.on(() -> stage.draw(input, new FontMeasure()));
     }
 
@@ -64,7 +72,10 @@ class RoomOnTheStageTest {
     }
 
     private List<String> ids(String prefix) {
-        return draw().elements().stream().map(DrawnElement::id).filter(id -> id.startsWith(prefix)).toList();
+        return draw().elements().stream()
+                .map(DrawnElement::id)
+                .filter(id -> id.startsWith(prefix))
+                .toList();
     }
 
     private List<String> texts() {
@@ -101,7 +112,8 @@ class RoomOnTheStageTest {
         topic("delete");
         assertThat(texts()).contains("orders");
         assertThat(draw().shapes())
-                .filteredOn(shape -> shape instanceof Shape.Plate plate && plate.dash() == Shape.Dash.DOTTED)
+                .filteredOn(shape ->
+                        shape instanceof Shape.Plate plate && plate.dash() == Shape.Dash.DOTTED)
                 .hasSizeGreaterThanOrEqualTo(8);
     }
 

@@ -149,7 +149,17 @@ class LogDrawingTest {
     void highlightFramesEitherTheLostRecordOrTheOneAtItsOffset(boolean lost, long column) {
         ReplicaView grown =
                 new ReplicaView(
-                        ID, 1, 0, 12, 12, List.of(), List.of(GHOST), List.of(), 0, List.of(), List.of());
+                        ID,
+                        1,
+                        0,
+                        12,
+                        12,
+                        List.of(),
+                        List.of(GHOST),
+                        List.of(),
+                        0,
+                        List.of(),
+                        List.of());
         List<Truncation> cut = List.of(Truncation.afterTheEnd(GHOST, grown));
         LogRow row =
                 new LogRow(grown, ReplicaRole.IN_SYNC, 12, LogRow.NEVER, 0, cut, List.of(), null);

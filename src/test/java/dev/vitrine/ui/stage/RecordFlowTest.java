@@ -111,7 +111,8 @@ final class RecordFlowTest {
                                                 log.ghosts(),
                                                 log.lost(),
                                                 log.compactedTo(),
-                                                log.transactions(), log.segments()))
+                                                log.transactions(),
+                                                log.segments()))
                                 .toList());
         List<TopicView> topics =
                 before.topics().stream()

@@ -64,7 +64,17 @@ class StageRecordsTest {
 
     private static ReplicaView log(int node, long end, EpochStart... epochs) {
         return new ReplicaView(
-                ID, node, 0, end, end, List.of(epochs), List.of(), List.of(), 0, List.of(), List.of());
+                ID,
+                node,
+                0,
+                end,
+                end,
+                List.of(epochs),
+                List.of(),
+                List.of(),
+                0,
+                List.of(),
+                List.of());
     }
 
     private static PartitionView partition(int leader, ReplicaView... logs) {
