@@ -113,7 +113,7 @@ final class ForkJourneyTest {
                     () ->
                             lesson.promptProperty().get() == Prompt.CONTINUE
                                     && lesson.narrationProperty().get().equals(first)
-                                    && records(shown()) == 9);
+                                    && records(shown()) == 3);
             open.press("#main-button");
             Await.until("the question", () -> lesson.questionProperty().get() != null);
         }

@@ -57,6 +57,15 @@ public final class SettingsFold implements Copyable {
         return minInSyncOf(ofTopic(topic, MIN_INSYNC_REPLICAS, "1"), replicas);
     }
 
+    /// As [#minInSync], for a partition of a snapshot.
+    public static int minInSyncOf(Snapshot snapshot, Snapshot.PartitionView partition) {
+        Snapshot.TopicView topic = snapshot.topic(partition.id().topic());
+        String own = topic == null ? null : topic.configs().get(MIN_INSYNC_REPLICAS);
+        return minInSyncOf(
+                own == null ? snapshot.diagnostics().obstacles().minInSync() : own,
+                partition.replicas().size());
+    }
+
     /// As [#minInSync], for a value of the setting.
     public static int minInSyncOf(String value, int replicas) {
         try {

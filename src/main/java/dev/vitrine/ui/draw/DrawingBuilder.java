@@ -6,6 +6,7 @@ import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Collects the shapes and elements of a drawing, from bottom to top.
 public final class DrawingBuilder {
@@ -39,6 +40,11 @@ public final class DrawingBuilder {
     /// How many elements there are.
     public int elementCount() {
         return elements.size();
+    }
+
+    /// The shapes so far that may touch an area.
+    public Stream<Shape> shapesAt(Box area) {
+        return shapes.stream().filter(shape -> shape.reaches(area));
     }
 
     public double width(String text, TextStyle style) {

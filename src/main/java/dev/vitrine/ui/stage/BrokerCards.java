@@ -155,6 +155,10 @@ final class BrokerCards {
                         secondY);
         names.add(header.name());
         double x = header.draw();
+        if (content.options().isLesson()) {
+            new ReplicaWords(drawing, content, node.id(), card, Math.round(nameY(card)))
+                    .draw(CopyLines.areDrawn(content, geometry));
+        }
         if (geometry.header().hasSecond()
                 && !content.options().isLesson()
                 && !content.rowsOn(node.id()).isEmpty()) {
@@ -230,8 +234,12 @@ final class BrokerCards {
         foot(node, card, y, ground);
     }
 
-    private static String emptyText(NodeView node) {
-        return say(node.broker() ? "no partitions yet" : "controller only, no partitions");
+    private String emptyText(NodeView node) {
+        if (!node.broker()) {
+            return say("controller only, no partitions");
+        }
+        // Once there are partitions, they may have been moved away from this broker.
+        return say(content.partitions().isEmpty() ? "no partitions yet" : "no partitions");
     }
 
     private void note(Box card, double centreY, String text, Ink ink, Ink ground) {

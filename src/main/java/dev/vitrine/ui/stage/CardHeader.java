@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -16,6 +17,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.FaultLabel;
 import dev.vitrine.ui.model.NodeStateText;
@@ -151,7 +153,8 @@ final class CardHeader {
         double least = controls ? GAP + width("C") : 0;
         boolean said = state(least + faulty, least + (faults.isEmpty() ? 0 : GAP + ALERT_BADGE));
         boolean fenced = node.fenced() && node.isUp() && options().explains(Term.CONTROLLER);
-        boolean lagging = content.isLagging(node) && options().explains(Term.ISR);
+        boolean lagging =
+                content.isLagging(node) && options().explains(Term.ISR) && !options().isLesson();
         if (controls) {
             controller(faulty, lagging ? GAP + width(say(LAG)) : 0);
         }
@@ -258,11 +261,13 @@ final class CardHeader {
             text = say("DOWN");
         }
         Tint fill = bad ? Tint.mix(Ink.DANGER, 0.1, on.ink()) : on;
-        badge("state-", text, node.state().name(), ink, fill, edge);
+        Box box = badge("state-", text, node.state().name(), ink, fill, edge);
+        Subject broker = new Subject.OfNode(node.id());
+        drawing.sign("sign-state-" + node.id(), text, box, SignMeaning.of(Sign.STATE, ink, broker));
         return true;
     }
 
-    private void badge(String prefix, String text, String state, Ink ink, Tint fill, Tint edge) {
+    private Box badge(String prefix, String text, String state, Ink ink, Tint fill, Tint edge) {
         Box box =
                 drawing.badge(
                         x,
@@ -276,6 +281,7 @@ final class CardHeader {
                         Shape.Dash.SOLID);
         element(prefix, text, state, box);
         x = box.right() + GAP;
+        return box;
     }
 
     /// The state in a lesson; null while the node runs.

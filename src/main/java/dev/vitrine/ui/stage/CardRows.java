@@ -12,6 +12,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
@@ -132,12 +133,11 @@ final class CardRows {
         Subject.OfReplica subject = new Subject.OfReplica(id.topic(), id.partition(), node.id());
         ReplicaRole role = ReplicaRole.of(node, partition);
         Tint on = Tint.of(ground);
-        Box band =
-                new Box(
-                        card.x() + BAND_INSET,
-                        y - toCentre(),
-                        card.width() - 2 * BAND_INSET,
-                        geometry.pitch());
+        Box band = band(card, y);
+        Replication replication = new Replication(content, partition);
+        if (InSyncFrame.isAroundRow(replication, node.id())) {
+            on = InSyncFrame.aroundRow(drawing, replication, node.id(), band, ground);
+        }
         if (highlight.hasPart(subject)) {
             Tint wash = Tint.mix(Ink.ACCENT, 0.14, ground);
             drawing.add(
@@ -175,6 +175,15 @@ final class CardRows {
                         Tooltips.of(node, partition, role, signs),
                         band,
                         subject));
+    }
+
+    /// The box of the row whose cells have their middle at `y`.
+    private Box band(Box card, double y) {
+        return new Box(
+                card.x() + BAND_INSET,
+                y - toCentre(),
+                card.width() - 2 * BAND_INSET,
+                geometry.pitch());
     }
 
     /// A letter, or in lessons the word, if it is explained.
@@ -222,7 +231,9 @@ final class CardRows {
         double pitch = asBar ? measures.barPitch(card.width()) : measures.cellPitch();
         int columns = asBar ? RowMeasures.BAR_RECORDS : measures.cells(card.width());
         StageLogs.Room room = new StageLogs.Room(box, pitch, columns, on);
-        OffsetWindow window = logs.draw(node, partition, log, room, signs).track().window();
+        LogDrawing drawn = logs.draw(node, partition, log, room, signs);
+        LogSigns.draw(content, partition, drawn, band(card, y));
+        OffsetWindow window = drawn.track().window();
         double end = window.x(Math.clamp(log.logEndOffset(), window.from(), window.to()));
         Ink hue = Ink.hue(content.hue(partition.id()));
         Box extent =

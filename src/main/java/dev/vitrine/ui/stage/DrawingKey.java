@@ -60,6 +60,7 @@ record DrawingKey(
                         now.groups(),
                         now.messages(),
                         now.traffic(),
+                        now.diagnostics().obstacles(),
                         now.sampled()));
     }
 

@@ -122,6 +122,10 @@ record HeldFrames(
 
     /// A lesson stops the time while the student reads. That is no fault, and has no sign.
     private static boolean isShown(Held frame, FrameTraffic traffic, StageOptions options) {
+        if (options.isLesson() && Replication.isHeldCopy(frame)) {
+            // The follower has a barrier.
+            return false;
+        }
         if (!options.isLesson() || !traffic.paused() || !frame.isHeld()) {
             return true;
         }

@@ -77,6 +77,7 @@ final class RecordRows {
         if (partition.leader() == node.id()) {
             marks.draw(drawn);
         }
+        LogSigns.draw(content, partition, drawn, band);
         OffsetWindow window = drawn.track().window();
         long last = Math.clamp(log.logEndOffset() - 1, window.from(), window.to() - 1);
         double right = drawn.track().cell(last).right();

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -12,6 +13,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.theme.Ink;
@@ -73,15 +75,21 @@ record RoleWord(
             DrawingBuilder drawing, double x, double centreY, NodeView node, TopicPartition id) {
         double height = isLarge ? LARGE_HEIGHT : HEIGHT;
         Box box = drawing.badge(x, centreY, height, text, style(), ink, fill, edge, dash);
+        Subject replica = new Subject.OfReplica(id.topic(), id.partition(), node.id());
+        SignMeaning meaning =
+                term == Term.LEADER
+                        ? SignMeaning.of(Sign.LEADER, Ink.ACCENT, replica)
+                        : SignMeaning.of(Sign.FOLLOWER, Ink.MUTED, replica);
         drawing.add(
                 new DrawnElement(
-                        "role-" + id + "@" + node.id(),
-                        DrawnElement.Role.BADGE,
-                        text,
-                        term.word(),
-                        say("Broker %s is a %s of %s", node.id(), term.word(), id),
-                        box,
-                        new Subject.OfReplica(id.topic(), id.partition(), node.id())));
+                                "role-" + id + "@" + node.id(),
+                                DrawnElement.Role.BADGE,
+                                text,
+                                term.word(),
+                                say("Broker %s is a %s of %s", node.id(), term.word(), id),
+                                box,
+                                replica)
+                        .with(meaning));
         return box.right();
     }
 }

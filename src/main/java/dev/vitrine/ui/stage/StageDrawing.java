@@ -70,6 +70,8 @@ record StageDrawing(
                         input.highlight(),
                         contents);
         brokers.draw();
+        InSyncFrame.aroundCards(below, above, content, geometry, brokers);
+        CopyLines.draw(above, content, geometry);
         ClientPlaces places =
                 new ClientColumns(above, content, highlight, input.pointedOut(), received)
                         .draw(geometry);

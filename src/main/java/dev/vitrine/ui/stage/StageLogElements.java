@@ -3,8 +3,6 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.projection.snapshot.Snapshot.Ghost;
-import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
@@ -19,19 +17,14 @@ import dev.vitrine.ui.log.LogMark;
 import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.log.ReplicaRole;
-import dev.vitrine.ui.log.Truncation;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 
 /// Describes a log with named cells for the mouse and for screen readers: each cell and each mark.
-/// It also writes how many records are truncated, and how many have no cell.
+/// It also writes how many records have no cell.
 record StageLogElements(LogDrawing drawn) {
-    /// The number of truncated records lies a little lower than the offsets, like their cells.
-    private static final double SHIFT = 1.5;
-
     void add() {
         drawn.eachCell(this::cell);
-        drawn.row().truncations().forEach(this::truncated);
         older();
         ReplicaView log = drawn.row().log();
         Box high = drawn.line(LogMark.HIGH_WATERMARK);
@@ -110,27 +103,6 @@ record StageLogElements(LogDrawing drawn) {
             case TRUNCATED -> new Meaning(state, say("truncated from this log"));
             case DELETED -> new Meaning(state, say("deleted; its offset is not used again"));
         };
-    }
-
-    /// Truncated records have their number in place of offsets.
-    private void truncated(Truncation truncation) {
-        LogTrack track = drawn.track();
-        if (!track.window().shows(truncation.place())) {
-            return;
-        }
-        Ghost ghost = truncation.ghost();
-        long lost = ghost.lost().stream().mapToLong(Range::size).sum();
-        String text =
-                lost > 0
-                        ? say("%s lost", NumberFormats.grouped(lost))
-                        : say("%s deleted", NumberFormats.grouped(ghost.range().size()));
-        double x = track.window().x(truncation.place()) + SHIFT;
-        double top = track.box().bottom() + RecordMeasures.READ;
-        double y = top + RecordMeasures.OFFSETS / 2 + SHIFT;
-        Ink ink = lost > 0 ? Ink.DANGER_TEXT : Ink.MUTED;
-        double end = track.drawing().label(x, y, text, TextStyle.SMALL_STRONG, ink, track.on());
-        Box box = new Box(x, top, end - x, RecordMeasures.OFFSETS);
-        add("deleted", text, say("truncated from this log"), box);
     }
 
     /// How many older records have no cell.

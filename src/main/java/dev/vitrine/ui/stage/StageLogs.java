@@ -102,7 +102,7 @@ record StageLogs(
         } else {
             labelSmallCells(labels);
         }
-        if (isLeftBehind) {
+        if (isLeftBehind && MissingRecords.count(new Replication(content, partition), log) == 0) {
             behind(labels, drawn, behind);
         }
         if (window.detail() == Detail.SQUARE
@@ -160,13 +160,27 @@ record StageLogs(
         return new LogRow(
                 log,
                 ReplicaRole.of(node, partition),
-                node.isUp() && options.explains(Term.REPLICA) ? log.highWatermark() : LogRow.NEVER,
+                committedTo(node, partition, log, window),
                 LogRow.NEVER,
                 byEpoch ? LogRow.BY_EPOCH : content.hue(partition.id()),
                 truncation(partition, log),
                 marks,
                 needsRecords ? contents : null,
                 isCompacted(partition));
+    }
+
+    /// The high watermark of a stopped broker is out of date, so the leader's log decides.
+    private long committedTo(
+            NodeView node, PartitionView partition, ReplicaView log, OffsetWindow window) {
+        if (!content.options().explains(Term.REPLICA)) {
+            return LogRow.NEVER;
+        }
+        if (node.isUp()) {
+            return log.highWatermark();
+        }
+        return window.detail() == Detail.NAMED
+                ? new Replication(content, partition).notCopiedFrom(log)
+                : LogRow.NEVER;
     }
 
     private boolean showsHighWatermark(NodeView node) {
@@ -200,7 +214,9 @@ record StageLogs(
         if (content.options().explains(Term.LEADER_EPOCH)) {
             labels.epochStarts();
         }
-        labels.highWatermark();
+        if (!content.options().isLesson()) {
+            labels.highWatermark();
+        }
         labels.dropped();
     }
 

@@ -13,7 +13,9 @@
 ///    (`LogScroll`, `StageLogElements`), and the package `ui.log` draws it with what
 ///    [RecordContents] knows. `ReaderMarks` puts the signs of each group's `Readings` on
 ///    `SignLines`, which are as high as the `ReaderRoom` says: `RecordWords`, `ReadTicks`,
-///    `PositionMarks`, `CommittedFlags` and `WaitingBrackets`
+///    `PositionMarks`, `CommittedFlags` and `WaitingBrackets`. `Replication` has the facts for
+///    `InSyncFrame`, `CopyLines`, `ReplicaWords` and `LogSigns` (`MissingRecords`,
+///    `DroppedRecords`, `MarkLines`), whose words take the `FreeRoom`
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
 /// 7. `ClientColumns`: the columns at the sides, and the `ClientDetail` that fits. For each
 ///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with

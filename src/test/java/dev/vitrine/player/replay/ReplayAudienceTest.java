@@ -111,7 +111,7 @@ final class ReplayAudienceTest {
             assertThat(second.turns).containsExactly("go on " + KILLED);
             assertThat(player.run().cluster().faults()).contains(new Fault.SlowDisk(1, 1));
             assertThat(brokerDown(second.last)).isEqualTo(brokerDown(then));
-            assertThat(second.last.partition("orders", 0).logEnd()).isEqualTo(15);
+            assertThat(second.last.partition("orders", 0).logEnd()).isEqualTo(6);
             // Random results: the coordinator of the group and the active controller.
             assertThat(differences)
                     .allMatch(words ->

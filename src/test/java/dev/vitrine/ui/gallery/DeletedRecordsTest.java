@@ -92,7 +92,8 @@ final class DeletedRecordsTest {
                 .hasSize(5)
                 .allMatch(mark -> mark.state().equals("TRUNCATED"))
                 .allMatch(mark -> mark.bounds().x() > last.right());
-        assertThat(element(drawing, "deleted-orders-0@3").text()).isEqualTo("5 deleted");
+        assertThat(element(drawing, "deleted-orders-0@3").text())
+                .isEqualTo("deleted: the new leader's records replace them");
     }
 
     @Test
@@ -107,7 +108,9 @@ final class DeletedRecordsTest {
                         "cut-orders-0@1-17 LOST",
                         "cut-orders-0@1-18 LOST",
                         "cut-orders-0@1-19 LOST");
-        assertThat(element(drawing, "deleted-orders-0@1").text()).isEqualTo("5 lost");
+        assertThat(element(drawing, "deleted-orders-0@1").text())
+                .isEqualTo("deleted: the new leader never had them");
+        assertThat(element(drawing, "lost-15-orders-0@1").text()).isEqualTo("lost");
         assertThat(element(drawing, "client-kiosk").tip()).contains("5 stored", "5 lost");
     }
 

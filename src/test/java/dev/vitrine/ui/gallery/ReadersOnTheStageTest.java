@@ -177,7 +177,7 @@ class ReadersOnTheStageTest {
         Box internal = Objects.requireNonNull(drawing.element("internal-3")).bounds();
 
         assertThat(drawing.labels())
-                .filteredOn(label -> label.text().equals("no partitions yet"))
+                .filteredOn(label -> label.text().equals("no partitions"))
                 .singleElement()
                 .satisfies(label -> assertThat(label.box().overlaps(internal)).isFalse());
     }

@@ -146,7 +146,7 @@ record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
     /// Why the high watermark of a partition with a working leader cannot move.
     List<State> ofReplicas(PartitionView partition) {
         List<State> reasons = new ArrayList<>();
-        int needed = minInSync(partition);
+        int needed = SettingsFold.minInSyncOf(snapshot, partition);
         if (partition.isr().size() < needed) {
             reasons.add(
                     reason(
@@ -168,14 +168,6 @@ record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
             }
         }
         return reasons;
-    }
-
-    private int minInSync(PartitionView partition) {
-        TopicView topic = snapshot.topic(partition.id().topic());
-        String own = topic == null ? null : topic.configs().get(SettingsFold.MIN_INSYNC_REPLICAS);
-        return SettingsFold.minInSyncOf(
-                own == null ? snapshot.diagnostics().obstacles().minInSync() : own,
-                partition.replicas().size());
     }
 
     private List<Wait> notCopying(PartitionView partition, int follower) {

@@ -1,0 +1,108 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Truncation;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.Optional;
+
+/// Writes the words at records that a partition has dropped: truncated ones, lost ones, and those
+/// that only a stopped broker has.
+record DroppedRecords(LogSigns signs) {
+    /// From a truncated record's column to the words below it. The record lies lower than the row.
+    private static final double DROP = 9;
+
+    private static final double INDENT = 2;
+
+    void draw() {
+        signs.drawn().row().truncations().forEach(this::truncated);
+        ReplicaView log = signs.log();
+        for (Range lost : log.lost()) {
+            signs.cells(lost.from(), lost.to()).ifPresent(cells -> lost(cells, lost));
+        }
+        if (log.lost().isEmpty() && signs.drawn().row().role() == ReplicaRole.GONE) {
+            signs.cells(signs.drawn().row().committedTo(), log.logEndOffset())
+                    .ifPresent(this::notCopied);
+        }
+    }
+
+    private void truncated(Truncation truncation) {
+        Ghost ghost = truncation.ghost();
+        Range range = ghost.range();
+        Box cells = signs.cells(truncation.place(), truncation.place() + range.size()).orElse(null);
+        if (cells == null) {
+            return;
+        }
+        Ink ink = ghost.lost().isEmpty() ? Ink.MUTED : Ink.DANGER_TEXT;
+        String text = reason(ghost);
+        Optional<Box> words = below(cells, text);
+        if (words.isEmpty()) {
+            text = say("%s deleted", NumberFormats.grouped(range.size()));
+            words = below(cells, text);
+        }
+        if (words.isPresent()) {
+            signs.write(words.get(), text, ink);
+        }
+        Box box = words.map(cells::union).orElse(cells);
+        signs.sign(
+                "deleted",
+                text,
+                box,
+                signs.meaning(Sign.DELETED, ink).at(range.from(), range.to()));
+        long shift = truncation.place() - range.from();
+        for (Range lost : ghost.lost()) {
+            signs.cells(lost.from() + shift, lost.to() + shift).ifPresent(at -> lost(at, lost));
+        }
+    }
+
+    private String reason(Ghost ghost) {
+        if (ghost.lost().isEmpty() && signs.log().logEndOffset() > ghost.range().from()) {
+            return say("deleted: the new leader's records replace them");
+        }
+        // A leader that has lost its disk did have them.
+        return ghost.range().from() == 0
+                ? say("deleted: the leader does not have them")
+                : say("deleted: the new leader never had them");
+    }
+
+    /// Words begin below the first of the cells, or end with the row.
+    private Optional<Box> below(Box cells, String text) {
+        double width = signs.drawing().width(text, LogSigns.STYLE);
+        double x = Math.min(cells.x() + INDENT, signs.drawn().track().box().right() - width);
+        return signs.room()
+                .below(new Box(x, cells.bottom() + DROP, width, LogSigns.STYLE.height()));
+    }
+
+    private void lost(Box cells, Range offsets) {
+        String text = say("lost");
+        DrawingBuilder drawing = signs.drawing();
+        Box box =
+                signs.room()
+                        .beside(
+                                cells,
+                                signs.end(),
+                                drawing.pillWidth(text),
+                                DrawingBuilder.PILL_HEIGHT)
+                        .map(at ->
+                                drawing.pill(
+                                        at.centreX(), at.centreY(), text, Ink.DANGER_TEXT, true))
+                        .map(cells::union)
+                        .orElse(cells);
+        SignMeaning meaning = signs.meaning(Sign.LOST, Ink.DANGER_TEXT);
+        signs.sign("lost-" + offsets.from(), text, box, meaning.at(offsets.from(), offsets.to()));
+    }
+
+    private void notCopied(Box cells) {
+        signs.note(cells, signs.end(), say("not copied"), Ink.DANGER_TEXT);
+    }
+}

@@ -1,0 +1,152 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Draws a frame around the in-sync replicas: around their brokers' cards if the stage has one
+/// partition, and otherwise around each of their rows.
+final class InSyncFrame {
+    private static final double RADIUS = 16;
+    private static final double EDGE = 2;
+    private static final double WASH = 0.13;
+    private static final double PADDING_MIN = 5;
+    private static final double PADDING_MAX = 8;
+    private static final double ROW_RADIUS = 7;
+    private static final double ROW_WASH = 0.07;
+
+    /// Where the words are on the frame, as a share of its width. The copy lines are to the right.
+    private static final double WORDS_AT = 0.36;
+
+    private final Replication replication;
+    private final StageGeometry geometry;
+    private final BrokerCards brokers;
+
+    private InSyncFrame(Replication replication, StageGeometry geometry, BrokerCards brokers) {
+        this.replication = replication;
+        this.geometry = geometry;
+        this.brokers = brokers;
+    }
+
+    /// @param below gets the frame, which lies below the wires and the cards
+    /// @param above gets its words
+    static void aroundCards(
+            DrawingBuilder below,
+            DrawingBuilder above,
+            StageContent content,
+            StageGeometry geometry,
+            BrokerCards brokers) {
+        if (content.options().explains(Term.ISR) && geometry.level() != ZoomLevel.MATRIX) {
+            Replication.ofOnly(content)
+                    .ifPresent(only -> new InSyncFrame(only, geometry, brokers).draw(below, above));
+        }
+    }
+
+    private void draw(DrawingBuilder below, DrawingBuilder above) {
+        List<List<Integer>> groups = groups();
+        for (List<Integer> group : groups) {
+            Box frame = around(group).inset(-padding());
+            Ink ink = replication.inSyncInk();
+            Tint wash = Tint.mix(ink, WASH, Ink.STAGE);
+            below.add(new Shape.Plate(frame, RADIUS, wash, Tint.of(ink), EDGE, Shape.Dash.SOLID));
+            sign(above, group, frame.union(words(above, frame)));
+        }
+        if (groups.isEmpty()) {
+            sign(above, List.of(), words(above, geometry.cards().getFirst().inset(-padding())));
+        }
+    }
+
+    private Box words(DrawingBuilder drawing, Box frame) {
+        String text = replication.inSyncText();
+        double x = frame.x() + Math.max(frame.width() * WORDS_AT, drawing.pillWidth(text) / 2);
+        double y = Math.max(frame.y(), DrawingBuilder.PILL_HEIGHT / 2);
+        return drawing.pill(x, y, text, replication.inSyncTextInk(), true);
+    }
+
+    private void sign(DrawingBuilder drawing, List<Integer> group, Box box) {
+        List<Subject> about = new ArrayList<>(List.of(replication.subject()));
+        group.forEach(node -> about.add(replication.replica(node)));
+        drawing.sign(
+                "isr-"
+                        + replication.partition().id()
+                        + (group.isEmpty() ? "" : "@" + group.getFirst()),
+                replication.inSyncText(),
+                box,
+                new SignMeaning(Sign.ISR, about, null, replication.inSyncTextInk()));
+    }
+
+    /// The members that share a frame. A frame never includes the card of another broker.
+    private List<List<Integer>> groups() {
+        List<Integer> members =
+                replication.partition().isr().stream()
+                        .filter(node -> brokers.card(node) != null)
+                        .sorted()
+                        .toList();
+        if (!members.isEmpty() && areAlone(members)) {
+            return List.of(members);
+        }
+        List<List<Integer>> groups = new ArrayList<>();
+        for (int node : members) {
+            List<Integer> joined = new ArrayList<>(groups.isEmpty() ? List.of() : groups.getLast());
+            joined.add(node);
+            if (!groups.isEmpty() && areAlone(joined)) {
+                groups.set(groups.size() - 1, joined);
+            } else {
+                groups.add(List.of(node));
+            }
+        }
+        return groups;
+    }
+
+    private boolean areAlone(List<Integer> nodes) {
+        return geometry.cards().stream().filter(around(nodes)::overlaps).count() == nodes.size();
+    }
+
+    private Box around(List<Integer> nodes) {
+        return Box.union(
+                nodes.stream().flatMap(node -> Stream.ofNullable(brokers.card(node))).toList());
+    }
+
+    /// Less than half of the gap between two cards.
+    private double padding() {
+        List<Box> cards = geometry.cards();
+        double gap = cards.size() < 2 ? 0 : cards.get(1).y() - cards.getFirst().bottom();
+        return StageGeometry.clamp(Math.floor(gap / 2) - 1, PADDING_MIN, PADDING_MAX);
+    }
+
+    /// Whether a replica's row has a frame of its own. In lessons only.
+    static boolean isAroundRow(Replication replication, int node) {
+        StageContent content = replication.content();
+        return content.options().isLesson()
+                && content.options().explains(Term.ISR)
+                && content.partitions().size() > 1
+                && replication.partition().replicas().size() > 1
+                && replication.partition().isr().contains(node);
+    }
+
+    /// @return the background of the row
+    static Tint aroundRow(
+            DrawingBuilder drawing, Replication replication, int node, Box band, Ink ground) {
+        Ink ink = replication.inSyncInk();
+        Tint wash = Tint.mix(ink, ROW_WASH, ground);
+        drawing.add(
+                new Shape.Plate(
+                        band.inset(1), ROW_RADIUS, wash, Tint.of(ink), 1, Shape.Dash.SOLID));
+        drawing.sign(
+                "isr-" + replication.partition().id() + "@" + node,
+                replication.inSyncText(),
+                band,
+                SignMeaning.of(Sign.ISR, replication.inSyncTextInk(), replication.replica(node)));
+        return wash;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.List;
+
+/// Writes in the header of a broker's card what a lesson says about its replicas: that it cannot
+/// copy, that it arrives or leaves, and its place in the list of replicas. Words that do not fit
+/// are left out.
+final class ReplicaWords {
+    private static final double GAP = 3;
+
+    private final DrawingBuilder drawing;
+    private final StageContent content;
+    private final int node;
+    private final FreeRoom room;
+    private final double y;
+
+    /// @param y the middle of the line with the broker's name
+    ReplicaWords(DrawingBuilder drawing, StageContent content, int node, Box card, double y) {
+        this.drawing = drawing;
+        this.content = content;
+        this.node = node;
+        this.room = new FreeRoom(drawing, card.inset(CardRows.BAND_INSET));
+        this.y = y;
+    }
+
+    /// @param hasCopyLines whether a line shows already that the broker cannot copy
+    void draw(boolean hasCopyLines) {
+        if (!hasCopyLines && content.options().explains(Term.FOLLOWER)) {
+            barrier();
+        }
+        Replication.ofOnly(content).ifPresent(this::placeInList);
+    }
+
+    private void barrier() {
+        List<Subject> stopped =
+                content.rowsOn(node).stream()
+                        .map(partition -> new Replication(content, partition))
+                        .filter(each -> each.isStopped(node))
+                        .<Subject>map(each -> each.replica(node))
+                        .toList();
+        if (!stopped.isEmpty()) {
+            SignMeaning meaning = new SignMeaning(Sign.BARRIER, stopped, null, Ink.DANGER_TEXT);
+            write("barrier", CopyLines.stopped(), meaning, true);
+        }
+    }
+
+    private void placeInList(Replication only) {
+        PartitionView partition = only.partition();
+        boolean knowsMoves = content.options().explains(Term.REASSIGNMENT);
+        boolean knowsPreferred = content.options().explains(Term.PREFERRED_LEADER);
+        boolean isFirst = partition.preferredLeader() == node;
+        SignMeaning listed = SignMeaning.of(Sign.REPLICA_LIST, Ink.ACCENT, only.replica(node));
+        if (knowsMoves && partition.adding().contains(node)) {
+            write("arriving", say("arriving"), listed, true);
+        }
+        if (knowsMoves && partition.removing().contains(node)) {
+            write("leaving", say("leaving"), listed, true);
+        }
+        if (isFirst && (knowsMoves || knowsPreferred)) {
+            String text = say("replicas: %s", Replication.listed(partition.replicas()));
+            write("replica-list", text, listed, false);
+        }
+        if (isFirst && knowsPreferred) {
+            write("preferred", say("preferred leader"), listed, false);
+        }
+    }
+
+    private void write(String what, String text, SignMeaning meaning, boolean isFilled) {
+        double height = DrawingBuilder.PILL_HEIGHT;
+        double width = drawing.pillWidth(text) + 2 * GAP;
+        room.rightOf(new Box(room.area().x(), y - height / 2, width, height))
+                .ifPresent(at -> {
+                    Box box = drawing.pill(at.centreX(), y, text, meaning.ink(), isFilled);
+                    drawing.sign(what + "-" + node, text, box, meaning);
+                });
+    }
+}

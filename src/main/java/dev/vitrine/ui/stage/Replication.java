@@ -1,0 +1,140 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.fault.Links;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.SettingsFold;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the signs of replication need to know about a partition.
+record Replication(StageContent content, PartitionView partition) {
+    private static final int FETCH = Fault.apiNames().indexOf(RequestApi.FETCH.name());
+
+    /// The only partition of the stage, if it has several replicas. Then a broker's card stands for
+    /// its replica.
+    static Optional<Replication> ofOnly(StageContent content) {
+        List<PartitionView> all = content.partitions();
+        return all.size() == 1 && all.getFirst().replicas().size() > 1
+                ? Optional.of(new Replication(content, all.getFirst()))
+                : Optional.empty();
+    }
+
+    Subject.OfReplica replica(int node) {
+        return new Subject.OfReplica(partition.id().topic(), partition.id().partition(), node);
+    }
+
+    Subject.OfPartition subject() {
+        return new Subject.OfPartition(partition.id().topic(), partition.id().partition());
+    }
+
+    /// The running followers of a running leader.
+    List<Integer> followers() {
+        return partition.replicas().stream()
+                .filter(node -> node != partition.leader())
+                .filter(node -> content.isUp(node) && content.isUp(partition.leader()))
+                .toList();
+    }
+
+    /// Whether a fault holds or cuts the fetches of a running follower.
+    boolean isStopped(int follower) {
+        LinkEnd from = LinkEnd.of(follower);
+        return followers().contains(follower)
+                && content.snapshot().diagnostics().obstacles().linkFaults().stream()
+                        .map(each -> Links.CLEAR.with(each.fault()))
+                        .anyMatch(links -> stops(links, from, LinkEnd.of(partition.leader())));
+    }
+
+    /// Whether a frame is a follower's fetch, or the answer to one, that is held.
+    static boolean isHeldCopy(Held frame) {
+        return frame.isHeld()
+                && frame.apiKey() == FETCH
+                && !frame.toController()
+                && frame.from() != Event.OUTSIDE
+                && frame.to() != Event.OUTSIDE;
+    }
+
+    private static boolean stops(Links links, LinkEnd follower, LinkEnd leader) {
+        return links.isHeld(FETCH, follower, leader, false)
+                || links.isCut(follower, leader)
+                || links.isCut(leader, follower);
+    }
+
+    /// Whether the lesson has explained `min.insync.replicas`, and fewer replicas are in sync.
+    boolean hasTooFew() {
+        return explainsMinimum() && partition.isr().size() < minimum();
+    }
+
+    private boolean explainsMinimum() {
+        return content.options().explains(Term.MIN_INSYNC_REPLICAS);
+    }
+
+    private int minimum() {
+        return SettingsFold.minInSyncOf(content.snapshot(), partition);
+    }
+
+    /// `in sync: 1, 2`, or `2 in sync, needs 2` once the minimum is explained.
+    String inSyncText() {
+        List<Integer> isr = partition.isr();
+        if (explainsMinimum()) {
+            return say("%s in sync, needs %s", isr.size(), minimum());
+        }
+        return isr.isEmpty()
+                ? say("none in sync")
+                : say("in sync: %s", listed(isr.stream().sorted().toList()));
+    }
+
+    /// The colour of the in-sync frame.
+    Ink inSyncInk() {
+        return isBad() ? Ink.DANGER : Ink.GOOD;
+    }
+
+    Ink inSyncTextInk() {
+        return isBad() ? Ink.DANGER_TEXT : Ink.GOOD_TEXT;
+    }
+
+    private boolean isBad() {
+        return hasTooFew() || partition.isr().isEmpty();
+    }
+
+    /// The first offset of a stopped broker's log that the leader has not copied; [LogRow#NEVER] if
+    /// there is none, or no leader.
+    long notCopiedFrom(ReplicaView log) {
+        ReplicaView leader = partition.log(partition.leader());
+        if (leader == null) {
+            return LogRow.NEVER;
+        }
+        // Two logs begin to differ only where one of them ends or starts an epoch.
+        return Stream.concat(
+                        Stream.of(leader.logEndOffset()),
+                        Stream.concat(log.epochs().stream(), leader.epochs().stream())
+                                .map(start -> start.startOffset()))
+                .filter(offset -> offset < log.logEndOffset() && differ(log, leader, offset))
+                .min(Long::compare)
+                .orElse(LogRow.NEVER);
+    }
+
+    private static boolean differ(ReplicaView log, ReplicaView leader, long offset) {
+        int own = log.epochAt(offset);
+        int other = leader.epochAt(offset);
+        return offset >= leader.logEndOffset() || (own >= 0 && other >= 0 && own != other);
+    }
+
+    static String listed(List<Integer> nodes) {
+        return nodes.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}
