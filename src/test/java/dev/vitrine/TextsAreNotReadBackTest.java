@@ -52,6 +52,7 @@ final class TextsAreNotReadBackTest {
                             "the value of acks, and the name of a topic"),
                     Map.entry("projection.snapshot.ClientsFold", "the prefix of hidden clients"),
                     Map.entry("projection.snapshot.ConfigResource", "the name of a resource"),
+                    Map.entry("projection.snapshot.DeliveriesFold", "Kafka's name of an error"),
                     Map.entry("projection.snapshot.RequestApi", "the names of its own constants"),
                     Map.entry(
                             "projection.snapshot.Snapshot",
@@ -73,6 +74,8 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.stage.ProducerSummary", "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.RecordNoun", "whether the name of a topic is a plural"),
                     Map.entry("ui.stage.RecordMeasures", "a producer's keys, to measure them"),
+                    Map.entry("ui.stage.Exchange", "Kafka's name of an error"),
+                    Map.entry("ui.stage.WrappedPill", "words, to break lines"),
                     Map.entry("ui.view.timeline.TimelineViewState", "what a person searches for"),
                     Map.entry("ui.view.wire.FieldRows", "names of fields in Kafka's protocol"),
                     Map.entry("ui.view.wire.FieldText", "names of fields in Kafka's protocol"),

@@ -768,6 +768,8 @@ public sealed interface Event {
     record ClientStopped(int node, long atMs, String client, Reason why) implements Event {}
 
     /// Totals of a producer's own results: sent = acknowledged + failed + pending.
+    ///
+    /// @param newest the last few of the records that it sent since its previous report
     record ProducerProgressed(
             int node,
             long atMs,
@@ -775,8 +777,33 @@ public sealed interface Event {
             long sent,
             long acknowledged,
             long failed,
-            long pending)
-            implements Event {}
+            long pending,
+            List<SentRecord> newest)
+            implements Event {
+        /// Recordings up to version 6 have no `newest`.
+        public ProducerProgressed {
+            newest = Objects.requireNonNullElse(newest, List.of());
+        }
+
+        /// A report that names no records.
+        public ProducerProgressed(
+                int node,
+                long atMs,
+                String client,
+                long sent,
+                long acknowledged,
+                long failed,
+                long pending) {
+            this(node, atMs, client, sent, acknowledged, failed, pending, List.of());
+        }
+    }
+
+    /// A record that a producer of the app sent.
+    ///
+    /// @param number among those of its producer, from 1
+    /// @param key empty for none
+    /// @param content the beginning of its content; empty for none
+    record SentRecord(long number, String key, String content) {}
 
     /// Totals of a consumer's own results.
     record ConsumerProgressed(

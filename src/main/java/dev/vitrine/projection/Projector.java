@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.ActivityLog;
 import dev.vitrine.projection.snapshot.ClientMetadataFold;
 import dev.vitrine.projection.snapshot.ClientsFold;
 import dev.vitrine.projection.snapshot.Copyable;
+import dev.vitrine.projection.snapshot.DeliveriesFold;
 import dev.vitrine.projection.snapshot.FaultText;
 import dev.vitrine.projection.snapshot.FrameTrafficFold;
 import dev.vitrine.projection.snapshot.GroupsFold;
@@ -39,6 +40,7 @@ public final class Projector implements Copyable {
     private final NodesFold nodes = new NodesFold(activity);
     private final TopicsFold topics = new TopicsFold(activity, nodes);
     private final ClientsFold clients = new ClientsFold(activity);
+    private final DeliveriesFold deliveries = new DeliveriesFold(topics);
     private final MessagesFold messages = new MessagesFold();
     private final FrameTrafficFold traffic = new FrameTrafficFold();
     private final GroupsFold groups = new GroupsFold(activity, topics);
@@ -64,7 +66,10 @@ public final class Projector implements Copyable {
         switch (event) {
             case Event.TimeChanged e -> traffic.timeChanged(e);
             case Event.DateChanged e -> traffic.dateChanged(e);
-            case Event.NodeStarted e -> nodes.started(e);
+            case Event.NodeStarted e -> {
+                nodes.started(e);
+                deliveries.nodeStarted(e.node());
+            }
             case Event.NodePaused e -> nodes.paused(e);
             case Event.NodeConfigured e -> {}
             case Event.NodeStopping e -> nodes.stopping(e);
@@ -72,11 +77,13 @@ public final class Projector implements Copyable {
                 nodes.ended(e);
                 clients.nodeEnded(e.node(), e.atMs());
                 messages.nodeEnded(e.node(), e.atMs());
-                traffic.nodeEnded(e.node());
+                traffic.nodeEnded(e.node()).forEach(deliveries::lost);
+                deliveries.nodeEnded(e.node());
             }
             case Event.FaultInjected e -> {
                 Fault fault = FaultText.read(e.words());
                 nodes.faultInjected(e, fault);
+                traffic.faultInjected(fault);
                 if (fault instanceof Fault.Wipe(int node)) {
                     topics.diskWiped(node);
                 }
@@ -145,6 +152,7 @@ public final class Projector implements Copyable {
             case Event.ClientDisconnected e -> {
                 clients.disconnected(e.node(), e.connection(), e.atMs());
                 messages.disconnected(e.node(), e.connection(), e.atMs());
+                deliveries.disconnected(e.node(), e.connection());
             }
             case Event.ClientHungUp e -> clients.hungUp(e, nodes.text(e.node()), traffic.isStill());
             case Event.RequestReceived e -> {
@@ -155,10 +163,12 @@ public final class Projector implements Copyable {
                 }
                 groups.requested(e);
                 messages.requested(e, about);
+                deliveries.requested(e, about);
             }
             case Event.ResponseSent e -> {
                 clients.answered(e);
                 messages.answered(e);
+                deliveries.answered(e);
             }
             case Event.FrameParked e -> traffic.parked(e, clients.nameOf(e.node(), e.connection()));
             case Event.FrameMovedOn e -> {
@@ -174,7 +184,7 @@ public final class Projector implements Copyable {
                                                     + " with it",
                                     traffic.text(e.frame())));
                 }
-                traffic.movedOn(e);
+                traffic.movedOn(e).ifPresent(deliveries::lost);
             }
             case Event.FrameRefused e ->
                     activity.emit(
@@ -186,6 +196,7 @@ public final class Projector implements Copyable {
                                     nodes.text(e.node()), ReasonText.message(e.why())));
             case Event.ClientStarted e -> {
                 clients.started(e);
+                deliveries.started(e);
                 clientMetadata.started(e);
             }
             case Event.ConsumerStopping e -> {}
@@ -194,7 +205,10 @@ public final class Projector implements Copyable {
                 groups.clientStopped(e);
                 clientMetadata.stopped(e.client());
             }
-            case Event.ProducerProgressed e -> clients.produced(e);
+            case Event.ProducerProgressed e -> {
+                clients.produced(e);
+                deliveries.progressed(e);
+            }
             case Event.ConsumerProgressed e -> clients.consumed(e);
             case Event.ConsumerRebalanced e -> groups.rebalanced(e);
             case Event.ConsumerPaused e -> groups.paused(e);
@@ -224,7 +238,7 @@ public final class Projector implements Copyable {
                 nodes.view(),
                 topics.view(),
                 topics.missing(),
-                clients.view(atMs),
+                clients.view(atMs, deliveries),
                 clientMetadata.view(),
                 groups.view(),
                 transactions.view(),

@@ -71,6 +71,7 @@ public final class LessonProducer {
     private final Object lock = new Object();
     private final ClientMetadataReporter belief;
     private final ProducerTransactions transactions;
+    private final NewestRecords newest = new NewestRecords();
     private volatile boolean crashing;
 
     /// Whether its metadata contains the topic. Asking for it earlier would block.
@@ -438,6 +439,7 @@ public final class LessonProducer {
             planned++;
         }
         RecordId id = ledger.sending(plan.name(), plan.topic(), key);
+        newest.add(id, key, content);
         byte[] value =
                 order.isTombstone()
                         ? null
@@ -519,10 +521,11 @@ public final class LessonProducer {
     }
 
     private void emit(Ledger.Produced totals) {
-        events.accept(progressed(plan.name(), totals, clock.nowMs()));
+        events.accept(progressed(plan.name(), totals, newest.take(), clock.nowMs()));
     }
 
-    static Event progressed(String producer, Ledger.Produced totals, long nowMs) {
+    static Event progressed(
+            String producer, Ledger.Produced totals, List<Event.SentRecord> newest, long nowMs) {
         return new Event.ProducerProgressed(
                 Event.OUTSIDE,
                 nowMs,
@@ -530,7 +533,8 @@ public final class LessonProducer {
                 totals.sent(),
                 totals.acknowledged(),
                 totals.failed(),
-                totals.pending());
+                totals.pending(),
+                newest);
     }
 
     /// Stops the producer. Pending records have one second; then they fail. Blocks until it has

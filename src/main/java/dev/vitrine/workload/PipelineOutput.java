@@ -15,6 +15,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -155,7 +156,7 @@ final class PipelineOutput {
         if (!now.equals(reported)) {
             reported = now;
             pause.begin();
-            events.accept(LessonProducer.progressed(plan.name(), now, clock.nowMs()));
+            events.accept(LessonProducer.progressed(plan.name(), now, List.of(), clock.nowMs()));
         }
     }
 

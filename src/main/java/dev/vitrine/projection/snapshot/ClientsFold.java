@@ -388,8 +388,10 @@ public final class ClientsFold implements Copyable {
                                 && nowMs - client.goneAtMs > SnapshotLimits.GONE_CLIENT_KEPT_MS);
     }
 
-    public List<ClientView> view(long nowMs) {
-        return clients.values().stream().map(client -> client.view(nowMs)).toList();
+    public List<ClientView> view(long nowMs, DeliveriesFold deliveries) {
+        return clients.values().stream()
+                .map(client -> client.view(nowMs, deliveries.of(client.name)))
+                .toList();
     }
 
     private static final class Client implements Copyable {
@@ -433,7 +435,7 @@ public final class ClientsFold implements Copyable {
             return links.computeIfAbsent(node, absent -> new LinkFold());
         }
 
-        ClientView view(long nowMs) {
+        ClientView view(long nowMs, Delivery delivery) {
             List<Snapshot.Link> linkViews =
                     links.entrySet().stream()
                             .map(entry -> entry.getValue().view(entry.getKey(), nowMs))
@@ -456,7 +458,8 @@ public final class ClientsFold implements Copyable {
                     consumed,
                     readReplicas,
                     requests.view(),
-                    errors.view());
+                    errors.view(),
+                    delivery);
         }
     }
 

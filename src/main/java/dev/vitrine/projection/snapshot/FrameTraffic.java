@@ -2,6 +2,7 @@ package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.fault.Links;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +18,17 @@ import java.util.List;
 /// @param swallowed the frames that were dropped last, oldest first, at most
 ///   [FrameTrafficFold#SWALLOWED_MAX]
 /// @param dates the wall clock dates
+/// @param faults the faults of links that are in effect
 public record FrameTraffic(
         boolean paused,
         int slowdown,
         List<Held> waiting,
         int more,
         List<Swallowed> swallowed,
-        Dates dates) {
+        Dates dates,
+        Links faults) {
     static final FrameTraffic CLEAR =
-            new FrameTraffic(false, 1, List.of(), 0, List.of(), Dates.NONE);
+            new FrameTraffic(false, 1, List.of(), 0, List.of(), Dates.NONE, Links.CLEAR);
 
     /// A frame that was dropped, together with its connection. Both ends see only a broken
     /// connection.
@@ -97,6 +100,19 @@ public record FrameTraffic(
     /// How many of [#waiting] are held.
     public long held() {
         return waiting.stream().filter(Held::isHeld).count();
+    }
+
+    /// The frames that a fault holds. While the time stands still, all others are held, too.
+    public List<Held> heldByFaults() {
+        return waiting.stream()
+                .filter(each ->
+                        each.isHeld()
+                                && faults.isHeld(
+                                        each.apiKey(),
+                                        each.asker(),
+                                        each.asked(),
+                                        each.toController()))
+                .toList();
     }
 
     /// The frame of that number; null when it does not wait, or is only counted.

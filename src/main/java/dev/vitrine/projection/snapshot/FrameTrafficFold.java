@@ -2,11 +2,15 @@ package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.Links;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.FrameTraffic.Swallowed;
 import dev.vitrine.text.Message;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// The frames that wait in transit, and the pace of time.
@@ -17,6 +21,7 @@ public final class FrameTrafficFold implements Copyable {
     private final TreeMap<Long, Held> parked = new TreeMap<>();
     private final RingBuffer<Swallowed> swallowed = new RingBuffer<>(SWALLOWED_MAX);
     private final RingBuffer<Dates.Point> dates = new RingBuffer<>(Dates.POINTS_MAX);
+    private Links faults = Links.CLEAR;
     private boolean paused;
     private int slowdown = 1;
     private FrameTraffic view = FrameTraffic.CLEAR;
@@ -32,6 +37,19 @@ public final class FrameTrafficFold implements Copyable {
         paused = e.paused();
         slowdown = e.slowdown();
         changed = true;
+    }
+
+    /// @param fault null for one that this release does not know
+    public void faultInjected(@Nullable Fault fault) {
+        if (fault instanceof Fault.OfLinks ofLinks) {
+            try {
+                faults = faults.with(ofLinks);
+            } catch (IllegalStateException tooMany) {
+                // Only a damaged recording has more faults than a cluster accepts.
+                return;
+            }
+            changed = true;
+        }
     }
 
     /// Whether the time stands still.
@@ -82,17 +100,21 @@ public final class FrameTrafficFold implements Copyable {
         return frame.client().isEmpty() ? Message.of("a client") : Message.plain(frame.client());
     }
 
-    public void movedOn(Event.FrameMovedOn e) {
+    /// @return the frame if it will never arrive
+    public Optional<Held> movedOn(Event.FrameMovedOn e) {
         Held frame = parked.remove(e.frame());
         if (e.way() == Event.Way.SWALLOWED && frame != null) {
             swallowed.add(new Swallowed(frame, e.atMs(), FaultText.isByHand(e.why())));
         }
         changed = true;
+        return e.way() == Event.Way.DELIVERED ? Optional.empty() : Optional.ofNullable(frame);
     }
 
-    /// Removes the frames that waited at a node that has ended.
-    public void nodeEnded(int node) {
+    /// Removes the frames that waited at a node that has ended, and returns them.
+    public List<Held> nodeEnded(int node) {
+        List<Held> lost = parked.values().stream().filter(each -> each.node() == node).toList();
         changed |= parked.values().removeIf(each -> each.node() == node);
+        return lost;
     }
 
     public FrameTraffic view() {
@@ -106,7 +128,8 @@ public final class FrameTrafficFold implements Copyable {
                             first,
                             more,
                             swallowed.view(),
-                            new Dates(dates.view()));
+                            new Dates(dates.view()),
+                            faults);
             changed = false;
         }
         return view;

@@ -491,6 +491,7 @@ public record Snapshot(
     ///   the leader
     /// @param requests how many the brokers received from it, by Kafka's names of their APIs
     /// @param errors how many responses had an error, by Kafka's names of the first error in each
+    /// @param delivery what became of a producer's newest send
     public record ClientView(
             String name,
             boolean inApp,
@@ -509,7 +510,8 @@ public record Snapshot(
             @Nullable Consumed consumed,
             Map<TopicPartition, Integer> readReplicas,
             Map<String, Long> requests,
-            Map<String, Long> errors) {
+            Map<String, Long> errors,
+            Delivery delivery) {
         public static final long HERE = -1;
 
         /// Its topics as a text: `orders, payments`.
@@ -540,7 +542,8 @@ public record Snapshot(
                     read,
                     readReplicas,
                     requests,
-                    errors);
+                    errors,
+                    delivery);
         }
 
         /// Whether it is a producer that wants no answer: with acks=0 nobody acknowledges anything.

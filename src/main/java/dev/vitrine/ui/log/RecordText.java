@@ -2,6 +2,7 @@ package dev.vitrine.ui.log;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.Event.SentRecord;
 import dev.vitrine.run.RecordRow;
 
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ public final class RecordText {
 
     /// The key; without one the first word of the content: `Ann` for `Ann: 2 pizzas`. A record
     /// without content has its number: `#7`.
-    static String onCell(RecordRow row) {
+    public static String onCell(RecordRow row) {
         if (row.control() != null) {
             return "";
         }
@@ -29,6 +30,18 @@ public final class RecordText {
         if (content.isEmpty()) {
             return row.id() == null ? "" : "#" + row.id().number();
         }
+        return firstWord(content);
+    }
+
+    /// The same for a record that no log has yet.
+    public static String onCell(SentRecord sent) {
+        if (!sent.key().isEmpty()) {
+            return sent.key();
+        }
+        return sent.content().isBlank() ? "#" + sent.number() : firstWord(sent.content().strip());
+    }
+
+    private static String firstWord(String content) {
         int end = 0;
         while (end < content.length() && !endsWord(content, end)) {
             end++;

@@ -112,12 +112,23 @@ record HeldFrames(
         List<Swallowed> swallowed =
                 traffic.swallowed().stream()
                         .filter(each -> input.nowMs() - each.atMs() < SWALLOWED_MS)
+                        .filter(each ->
+                                !Exchange.isProduce(each.frame())
+                                        || !hasSign(each.frame(), options))
                         .toList();
         List<Held> waiting =
-                traffic.waiting().stream().filter(each -> isShown(each, traffic, options)).toList();
+                traffic.waiting().stream()
+                        .filter(each -> isShown(each, traffic, options))
+                        .filter(each -> !each.isHeld() || !hasSign(each, options))
+                        .toList();
         if (!waiting.isEmpty() || !swallowed.isEmpty()) {
             new Layer(drawing, input, waiting, swallowed, options.isLesson()).draw();
         }
+    }
+
+    /// Whether [LineSigns] shows what happens to a frame.
+    private boolean hasSign(Held frame, StageOptions options) {
+        return !options.showsInternals() && !frame.client().isEmpty() && !geometry.hasTrunks();
     }
 
     /// A lesson stops the time while the student reads. That is no fault, and has no sign.

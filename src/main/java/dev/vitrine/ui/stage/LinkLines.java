@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Draws the connections between clients and brokers as curves: one for each partition that a
 /// client uses, or with the internals one for the requests that it really sends.
@@ -69,6 +70,7 @@ final class LinkLines {
     private final ClientPlaces places;
     private final Highlight highlight;
     private final Map<Key, Shape.Wire> wires = new LinkedHashMap<>();
+    private List<ExchangeLanes.Placed> lanes = List.of();
 
     /// A wire between a client and a broker, for one partition; null for all others.
     private record Key(String client, int node, boolean toBroker, @Nullable TopicPartition id) {}
@@ -123,14 +125,17 @@ final class LinkLines {
         }
     }
 
-    /// One wire for each partition that a client uses.
+    /// One wire for each partition that a client uses. A lane replaces those to its broker.
     private void useWires() {
+        lanes = ExchangeLanes.place(drawing, content, geometry, brokers, places);
+        lanes.forEach(this::laneWire);
         List<PartitionUse> uses = PartitionUse.of(content);
         for (PartitionUse use : uses) {
             Box card = brokers.card(use.node());
             NodeView node = content.snapshot().node(use.node());
             Box box = use.writes() ? places.left(use.client()) : places.reader(use.client());
-            if (card == null || node == null || box == null) {
+            boolean hasLane = use.writes() && hasLane(use.client(), use.node());
+            if (card == null || node == null || box == null || hasLane) {
                 continue;
             }
             double y = StageGeometry.clamp(meanY(uses, use), box.y() + 12, box.bottom() - 12);
@@ -140,6 +145,69 @@ final class LinkLines {
                             : new Stroke(USE_WIDTH, BROKEN, Shape.Dash.DASHED);
             put(new Key(use.client(), use.node(), use.writes(), use.id()), box, y, card, stroke);
         }
+    }
+
+    private boolean hasLane(String client, int node) {
+        return lanes.stream()
+                .map(each -> each.lane().exchange())
+                .anyMatch(each -> each.node() == node && each.producer().name().equals(client));
+    }
+
+    private void laneWire(ExchangeLanes.Placed placed) {
+        Exchange exchange = placed.lane().exchange();
+        Box box = places.left(exchange.producer().name());
+        Box card = brokers.card(exchange.node());
+        if (box == null || card == null) {
+            return;
+        }
+        boolean isBroken = exchange.kind().isBroken() || !content.isUp(exchange.node());
+        Tint tint =
+                exchange.partitions().isEmpty()
+                        ? Tint.of(Ink.FAINT)
+                        : hueTint(exchange.partitions().getFirst(), USE_SHARE);
+        Shape.Wire wire =
+                new Shape.Wire(
+                        box.right(),
+                        StageGeometry.clamp(placed.y(), box.y() + 12, box.bottom() - 12),
+                        card.x(),
+                        ExchangeLanes.endY(exchange, brokers),
+                        USE_WIDTH,
+                        isBroken ? BROKEN : tint,
+                        isBroken ? Shape.Dash.DASHED : Shape.Dash.SOLID,
+                        placed.lane().run(placed.y(), card.x()));
+        wires.put(new Key(exchange.producer().name(), exchange.node(), true, null), wire);
+        placed.lane().drawWire(drawing, wire, placed.y(), card.x());
+    }
+
+    List<ExchangeLanes.Placed> lanes() {
+        return lanes;
+    }
+
+    /// The drawn wires on which a client writes.
+    List<Shape.Wire> ofProducer(String client) {
+        return drawn(key -> key.toBroker() && key.client().equals(client));
+    }
+
+    /// The drawn wires on which a client reads from a broker.
+    List<Shape.Wire> ofReader(String client, int node) {
+        return drawn(key -> !key.toBroker() && key.client().equals(client) && key.node() == node);
+    }
+
+    private List<Shape.Wire> drawn(Predicate<Key> wanted) {
+        return wires.keySet().stream().filter(wanted).map(wires::get).toList();
+    }
+
+    boolean hasNamedCells() {
+        return geometry.level() == ZoomLevel.RECORDS;
+    }
+
+    /// The room between the producers and the brokers.
+    double leftGap() {
+        return geometry.brokers().x() - geometry.clients().right();
+    }
+
+    double rightGap() {
+        return geometry.groups().x() - geometry.brokers().right();
     }
 
     /// The middle of the rows that a client uses, so that a single wire is straight.
@@ -315,6 +383,12 @@ final class LinkLines {
                 return each.getValue();
             }
         }
+        return toHeader(client, node, atLeft);
+    }
+
+    /// A dotted wire to the header of a broker's card, which is not drawn; null when one of its
+    /// ends is not on the stage.
+    Shape.@Nullable Wire toHeader(String client, int node, boolean atLeft) {
         Box card = brokers.card(node);
         Box left = atLeft ? places.left(client) : null;
         Box box = left == null ? rightBox(client) : left;

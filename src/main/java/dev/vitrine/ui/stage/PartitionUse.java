@@ -1,6 +1,8 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.ClientMetadata;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Link;
@@ -26,9 +28,7 @@ record PartitionUse(String client, boolean writes, TopicPartition id, int node) 
                 continue;
             }
             if (client.produces()) {
-                for (TopicPartition id : written(content, client)) {
-                    uses.add(new PartitionUse(client.name(), true, id, leader(content, id)));
-                }
+                uses.addAll(ofProducer(content, client));
             }
             if (client.consumes()) {
                 for (TopicPartition id : read(content, client)) {
@@ -39,6 +39,26 @@ record PartitionUse(String client, boolean writes, TopicPartition id, int node) 
             }
         }
         return uses;
+    }
+
+    static List<PartitionUse> ofProducer(StageContent content, ClientView producer) {
+        return written(content, producer).stream()
+                .map(id ->
+                        new PartitionUse(producer.name(), true, id, target(content, producer, id)))
+                .toList();
+    }
+
+    /// The leader in the producer's metadata. Until a lesson explains metadata, the true leader.
+    private static int target(StageContent content, ClientView producer, TopicPartition id) {
+        ClientMetadata metadata = content.snapshot().metadataOf(producer.name());
+        if (metadata != null && content.options().explains(Term.METADATA)) {
+            for (ClientMetadata.Leader believed : metadata.leaders()) {
+                if (believed.id().equals(id)) {
+                    return believed.node();
+                }
+            }
+        }
+        return leader(content, id);
     }
 
     /// The partitions with records of the producer's topic. Where there is only one partition, the

@@ -2,42 +2,153 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.stage.RecordFlow.Kind;
 import dev.vitrine.ui.stage.RecordFlow.Way;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 
-/// Draws the records of a lesson on their way: along a client's wire, or from the leader's row to a
-/// follower's.
+/// Draws the records of a lesson on their way, as cells with their names: along a client's wire, or
+/// from the leader's row to a follower's. An answer travels as a word. Where the logs have no named
+/// cells, both are dots.
 ///
 /// @param lines as they were drawn
 /// @param replicas a shape for each replica
-record RecordDots(LinkLines lines, StageContent content, List<ReplicaShape> replicas) {
+record RecordDots(
+        LinkLines lines,
+        StageContent content,
+        RecordContents contents,
+        List<ReplicaShape> replicas) {
     private static final double DOT = 6;
     private static final double HALO = 10;
 
     /// An answer has no record.
     private static final double ANSWER = 4;
 
+    /// The widest strip of cells on a wire.
+    private static final double STRIP_MAX = 80;
+
+    /// The newest records of a log that are read together with those on their way.
+    private static final int READ_MAX = 20;
+
     private record Point(double x, double y) {}
 
-    /// @param frameMs the pulse's time
-    void draw(DrawingBuilder drawing, List<Way> ways, long frameMs) {
+    /// Requests the records on their way to a leader. The stage does not show them in its log yet.
+    ///
+    /// @param now the snapshot without the delays of [RecordFlow]
+    static void want(RecordContents contents, Snapshot now, List<Way> ways) {
         for (Way way : ways) {
-            double share = way.share(frameMs);
-            Point at = share <= 0 || share >= 1 ? null : at(way, share);
-            if (at != null) {
-                dot(drawing, way, at);
+            PartitionView partition = now.partition(way.id().topic(), way.id().partition());
+            ReplicaView log = partition == null ? null : partition.log(way.node());
+            if (way.kind() == Kind.SEND && partition != null && log != null) {
+                contents.want(partition, log, true, Math.max(0, way.to() - READ_MAX), way.to());
             }
         }
+    }
+
+    /// @param elements those of the cards
+    void draw(
+            DrawingBuilder drawing,
+            List<Way> ways,
+            DrawingInput input,
+            List<DrawnElement> elements) {
+        for (Way way : ways) {
+            double share = way.share(input.frameMs());
+            Point at = share <= 0 || share >= 1 ? null : at(way, share);
+            if (at == null) {
+                continue;
+            }
+            Box box;
+            if (!lines.hasNamedCells()) {
+                box = dot(drawing, way, at);
+            } else if (way.kind() == Kind.ANSWER) {
+                box = drawing.pill(at.x(), at.y(), say("stored"), Ink.GOOD_TEXT, true);
+            } else if (way.kind() == Kind.COPY) {
+                box = copies(drawing, input.palette(), way, share, elements);
+            } else {
+                RecordStrip strip = RecordStrip.of(drawing, names(way), count(way), STRIP_MAX);
+                double left = at.x() - strip.width() / 2;
+                int hue = content.hue(way.id());
+                box = strip.draw(drawing, input.palette(), left, at.y(), hue, true);
+            }
+            describe(drawing, way, box == null ? dot(drawing, way, at) : box);
+        }
+    }
+
+    private static long count(Way way) {
+        return Math.max(1, way.to() - way.from());
+    }
+
+    /// Of the first records, as many as are known.
+    private List<String> names(Way way) {
+        PartitionView partition =
+                content.snapshot().partition(way.id().topic(), way.id().partition());
+        ReplicaView log = partition == null ? null : partition.log(way.node());
+        List<String> names = new ArrayList<>();
+        long end = Math.min(way.to(), way.from() + RecordStrip.CELLS_MAX);
+        for (long offset = way.from(); log != null && offset < end; offset++) {
+            RecordRow row = contents.row(log, offset);
+            if (row == null) {
+                break;
+            }
+            names.add(RecordText.onCell(row));
+        }
+        return names;
+    }
+
+    /// Each cell moves from its place in the leader's row to the same place in the follower's.
+    ///
+    /// @return null if the leader's row shows none of them
+    private @Nullable Box copies(
+            DrawingBuilder drawing,
+            Palette palette,
+            Way way,
+            double share,
+            List<DrawnElement> elements) {
+        Box from = box(way, way.source());
+        Box to = box(way, way.node());
+        if (from == null || to == null) {
+            return null;
+        }
+        Subject leader =
+                new Subject.OfReplica(way.id().topic(), way.id().partition(), way.source());
+        Snapshot.Range copied = new Snapshot.Range(way.from(), way.to());
+        List<Box> boxes = new ArrayList<>();
+        for (DrawnElement each : elements) {
+            if (each.role() == DrawnElement.Role.RECORD
+                    && leader.equals(each.subject())
+                    && each.value() instanceof SignMeaning meaning
+                    && meaning.offsets() != null
+                    && meaning.offsets().overlaps(copied)) {
+                Box cell = each.bounds();
+                Box box =
+                        new Box(
+                                cell.x() + (to.x() - from.x()) * share,
+                                cell.y() + (to.y() - from.y()) * share,
+                                cell.width(),
+                                cell.height());
+                RecordStrip.cell(drawing, palette, box, each.text(), content.hue(way.id()));
+                boxes.add(box);
+            }
+        }
+        return boxes.isEmpty() ? null : Box.union(boxes);
     }
 
     private @Nullable Point at(Way way, double share) {
@@ -69,7 +180,7 @@ record RecordDots(LinkLines lines, StageContent content, List<ReplicaShape> repl
                 .orElse(null);
     }
 
-    private void dot(DrawingBuilder drawing, Way way, Point at) {
+    private Box dot(DrawingBuilder drawing, Way way, Point at) {
         boolean isAnswer = way.kind() == Kind.ANSWER;
         Ink ink = isAnswer ? Ink.GOOD : Ink.hue(content.hue(way.id()));
         double radius = isAnswer ? ANSWER : DOT;
@@ -81,6 +192,11 @@ record RecordDots(LinkLines lines, StageContent content, List<ReplicaShape> repl
                         Tint.of(ink),
                         Tint.mix(ink, 0.28, Ink.STAGE),
                         HALO));
+        return new Box(at.x() - HALO, at.y() - HALO, 2 * HALO, 2 * HALO);
+    }
+
+    private static void describe(DrawingBuilder drawing, Way way, Box box) {
+        boolean isAnswer = way.kind() == Kind.ANSWER;
         String records = say("%s %s to %s", way.id(), way.from(), way.to() - 1);
         drawing.add(
                 new DrawnElement(
@@ -89,6 +205,6 @@ record RecordDots(LinkLines lines, StageContent content, List<ReplicaShape> repl
                         way.kind().name(),
                         isAnswer ? "" : records,
                         isAnswer ? say("The answer of broker %s", way.node()) : records,
-                        new Box(at.x() - HALO, at.y() - HALO, 2 * HALO, 2 * HALO)));
+                        box));
     }
 }

@@ -91,7 +91,7 @@ record StageDrawing(
                         below.drawing(input.width(), geometry.height()),
                         above.drawing(input.width(), geometry.height()),
                         new RequestDots(lines, content, highlight),
-                        new RecordDots(lines, content, brokers.replicaShapes()),
+                        new RecordDots(lines, content, contents, brokers.replicaShapes()),
                         new HeldFrames(lines, geometry, content.brokers(), input.selection()),
                         brokers.replicaShapes(),
                         brokers.names(),
@@ -105,12 +105,13 @@ record StageDrawing(
     StageDrawing at(DrawingInput input, List<RecordFlow.Way> ways, TextMeasure measure) {
         DrawingBuilder moving = new DrawingBuilder(measure);
         if (recordDots.content().options().isLesson()) {
-            recordDots.draw(moving, ways, input.frameMs());
+            recordDots.draw(moving, ways, input, above.elements());
         } else {
             drawRequests(moving, input);
         }
         Drawing between = moving.drawing(input.width(), geometry.height());
         DrawingBuilder standing = new DrawingBuilder(measure);
+        LineSigns.draw(standing, input.palette(), recordDots.content(), recordDots.lines(), ways);
         if (recordDots.content().options().showsAll()) {
             heldFrames.draw(standing, input, recordDots.content().options());
         }

@@ -102,19 +102,28 @@ record StageGeometry(
     /// The result is higher than `height` when things would overlap otherwise; the view then
     /// scrolls.
     static StageGeometry of(ZoomLevel level, double width, double height, Load load) {
-        double whole = Math.floor(height);
-        StageGeometry geometry = in(level, width, whole, load);
-        double over = Math.ceil(geometry.cards.getLast().bottom() - geometry.brokers.bottom());
-        return over <= 0 ? geometry : in(level, width, whole + over, load);
+        return of(level, width, height, load, 0);
     }
 
-    private static StageGeometry in(ZoomLevel level, double width, double height, Load load) {
+    /// @param gapMin the least room between the producers and the brokers
+    static StageGeometry of(
+            ZoomLevel level, double width, double height, Load load, double gapMin) {
+        double whole = Math.floor(height);
+        StageGeometry geometry = in(level, width, whole, load, gapMin);
+        double over = Math.ceil(geometry.cards.getLast().bottom() - geometry.brokers.bottom());
+        return over <= 0 ? geometry : in(level, width, whole + over, load, gapMin);
+    }
+
+    private static StageGeometry in(
+            ZoomLevel level, double width, double height, Load load, double gapMin) {
         double margin = clamp(width * 0.02, 12, 32);
         boolean many = load.brokers() >= MANY_BROKERS;
         double left =
                 Math.round(many ? clamp(width * 0.125, 124, 210) : side(width, 0.155, WRITERS));
         double right = Math.round(many ? clamp(width * 0.15, 156, 260) : side(width, 0.19, GROUPS));
-        double gapLeft = Math.round(clamp(many ? width * 0.05 : width * 0.105 - 36, 36, 150));
+        double gapLeft =
+                Math.round(
+                        clamp(many ? width * 0.05 : width * 0.105 - 36, Math.max(36, gapMin), 150));
         double gapRight = Math.round(clamp(many ? width * 0.045 : width * 0.09 - 30, 34, 130));
         if (!load.sides().hasLeft()) {
             left = 0;

@@ -167,9 +167,14 @@ public final class StageLayout implements DrawingSource {
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         frameMs = input.frameMs();
-        return options.isLesson() && !input.isStill()
-                ? drawNow(input.with(flow.at(input.snapshot(), frameMs)), measure)
-                : drawNow(input, measure);
+        if (!options.isLesson() || input.isStill()) {
+            return drawNow(input, measure);
+        }
+        Snapshot delayed = flow.at(input.snapshot(), frameMs);
+        if (shown == ZoomLevel.RECORDS) {
+            RecordDots.want(contents, input.snapshot(), flow.ways());
+        }
+        return drawNow(input.with(delayed), measure);
     }
 
     private Drawing drawNow(DrawingInput input, TextMeasure measure) {
@@ -235,6 +240,7 @@ public final class StageLayout implements DrawingSource {
                 chosen == null
                         ? nearest(input, content, load, measure)
                         : StageGeometry.of(chosen, input.width(), input.height(), load);
+        geometry = withRoomForLanes(geometry, input, content, measure);
         ZoomTransition under = travelTo(geometry.level(), input);
         StageDrawing there =
                 StageDrawing.of(input, content, contents, geometry, received, flow.ways(), measure);
@@ -246,6 +252,25 @@ public final class StageLayout implements DrawingSource {
         StageDrawing here =
                 StageDrawing.of(input, content, contents, before, received, flow.ways(), measure);
         return under.between(here, there, input.frameMs());
+    }
+
+    /// Widens the gap at the left of the brokers while it has lanes, as far as the logs allow.
+    private StageGeometry withRoomForLanes(
+            StageGeometry usual, DrawingInput input, StageContent content, TextMeasure measure) {
+        if (usual.hasTrunks() || Exchange.of(content).isEmpty()) {
+            return usual;
+        }
+        for (double gap : ExchangeLanes.gaps(input.width())) {
+            StageGeometry wider =
+                    StageGeometry.of(
+                            usual.level(), input.width(), input.height(), load(content), gap);
+            if (usual.level() == ZoomLevel.RECORDS
+                    ? hasRoomForRecords(wider, input.height(), content, measure)
+                    : wider.fitting() >= usual.fitting() && wider.height() <= usual.height()) {
+                return wider;
+            }
+        }
+        return usual;
     }
 
     @Override

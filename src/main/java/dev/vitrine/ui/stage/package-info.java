@@ -22,7 +22,8 @@
 ///    `ProducerSummary`, `ConsumerSummary` and `StaleBadge`. `GroupFrame` surrounds a group's cards
 ///    and shows its `GroupHead`
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
-///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`
+///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`
+///    moves the records, and `LineSigns` shows barriers and answers
 /// 9. `Legend`, `Tooltips`: what everything means, in words
 /// 10. `Highlight`, `Rings`, `Dimming`: what the user selected, and what a lesson points at;
 ///     `Pulsing`, `TurnButtons`: what the student is to do

@@ -1,0 +1,70 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Delivery;
+import dev.vitrine.projection.snapshot.Delivery.Attempt;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Draws the usual answer where it arrives, beside the producer's card: "stored", or "no answer
+/// yet". It stays until the next send. A producer with a rate has none, because it would flicker.
+final class AnswerNote {
+    private static final double AIR = 2;
+
+    /// Between the line and the words.
+    private static final double CLEAR = 6;
+
+    private AnswerNote() {}
+
+    /// @param taken the places of other signs; gets that of this one
+    static void draw(
+            DrawingBuilder drawing, ClientView producer, LinkLines lines, List<Box> taken) {
+        Delivery delivery = producer.delivery();
+        Produced totals = producer.produced();
+        List<Shape.Wire> wires = lines.ofProducer(producer.name());
+        if (totals == null || wires.isEmpty() || producer.settings().containsKey("rate")) {
+            return;
+        }
+        boolean waits = totals.pending() > 0;
+        Delivery.Result wanted = waits ? Delivery.Result.WAITING : Delivery.Result.STORED;
+        List<Subject> about = new ArrayList<>();
+        for (Attempt each : delivery.attempts()) {
+            if (each.result() == wanted) {
+                each.partitions().stream()
+                        .map(id -> new Subject.OfReplica(id.topic(), id.partition(), each.node()))
+                        .forEach(about::add);
+            }
+        }
+        if (about.isEmpty() || (!waits && delivery.hasFailed())) {
+            return;
+        }
+        about.add(new Subject.OfClient(producer.name()));
+        Shape.Wire first = wires.getFirst();
+        String text = waits ? say("no answer yet") : say("stored");
+        WrappedPill pill = WrappedPill.of(drawing, text, lines.leftGap() - 2 * AIR);
+        double fall = wires.stream().mapToDouble(wire -> wire.y2() - wire.y1()).sum();
+        Box above = pill.at(first.x1() + AIR, first.y1() - CLEAR - pill.height());
+        Box below = pill.at(first.x1() + AIR, first.y1() + CLEAR);
+        for (Box box : fall > CLEAR ? List.of(above, below) : List.of(below, above)) {
+            if (pill.isShown() && box.y() >= 0 && taken.stream().noneMatch(box::overlaps)) {
+                Ink ink = waits ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
+                pill.draw(drawing, box, ink, !waits);
+                SignMeaning meaning = new SignMeaning(Sign.ANSWER, List.copyOf(about), null, ink);
+                drawing.sign("answer-" + producer.name(), text, box, meaning);
+                taken.add(box);
+                return;
+            }
+        }
+    }
+}
