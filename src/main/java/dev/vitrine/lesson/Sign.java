@@ -34,6 +34,7 @@ public enum Sign {
     SEGMENT("the boxes of full segments"),
     ACTIVE_SEGMENT("the box of the active segment"),
     STATE("the state of a client or a broker, such as paused or killed"),
+    NOBODY_READS("the partitions that no member of a group reads"),
     NOTE("what a producer believes: the leader, or the partition of each key"),
     NAME_TAG("a group.instance.id or transactional.id"),
     COUNTDOWN("the time until a session, lag or poll time-out"),

@@ -6,6 +6,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.ActivityLog;
 import dev.vitrine.projection.snapshot.ClientMetadataFold;
+import dev.vitrine.projection.snapshot.ClientRunsFold;
 import dev.vitrine.projection.snapshot.ClientsFold;
 import dev.vitrine.projection.snapshot.Copyable;
 import dev.vitrine.projection.snapshot.DeliveriesFold;
@@ -39,11 +40,12 @@ public final class Projector implements Copyable {
     private final ActivityLog activity = new ActivityLog();
     private final NodesFold nodes = new NodesFold(activity);
     private final TopicsFold topics = new TopicsFold(activity, nodes);
-    private final ClientsFold clients = new ClientsFold(activity);
+    private final ClientRunsFold runs = new ClientRunsFold();
+    private final ClientsFold clients = new ClientsFold(activity, runs);
     private final DeliveriesFold deliveries = new DeliveriesFold(topics);
     private final MessagesFold messages = new MessagesFold();
     private final FrameTrafficFold traffic = new FrameTrafficFold();
-    private final GroupsFold groups = new GroupsFold(activity, topics);
+    private final GroupsFold groups = new GroupsFold(activity, topics, runs);
     private final TransactionsFold transactions = new TransactionsFold(activity);
     private final DiagnosticsFold diagnostics = new DiagnosticsFold(topics, groups);
     private final ClientMetadataFold clientMetadata = new ClientMetadataFold(topics, groups);
@@ -145,7 +147,10 @@ public final class Projector implements Copyable {
             case Event.OffsetCommitted e -> groups.committed(e);
             case Event.OffsetsForgotten e -> groups.forgotten(e);
             case Event.GroupDeleted e -> groups.deleted(e);
-            case Event.TransactionChanged e -> transactions.changed(e);
+            case Event.TransactionChanged e -> {
+                transactions.changed(e);
+                runs.transactionChanged(e);
+            }
             case Event.TransactionalIdExpired e -> transactions.expired(e);
             case Event.ReadReplicaNamed e -> clients.sentToReplica(e);
             case Event.ClientConnected e -> clients.connected(e);
@@ -199,7 +204,7 @@ public final class Projector implements Copyable {
                 deliveries.started(e);
                 clientMetadata.started(e);
             }
-            case Event.ConsumerStopping e -> {}
+            case Event.ConsumerStopping e -> runs.stopping(e);
             case Event.ClientStopped e -> {
                 clients.stopped(e);
                 groups.clientStopped(e);

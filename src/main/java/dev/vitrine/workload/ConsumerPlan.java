@@ -168,6 +168,10 @@ public record ConsumerPlan(
                 shown.put(name, value.replaceAll("[\\w.]+\\.", ""));
             }
         }
+        String instance = settings.get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
+        if (instance != null) {
+            shown.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, instance);
+        }
         return shown;
     }
 

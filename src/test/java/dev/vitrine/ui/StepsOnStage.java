@@ -35,9 +35,9 @@ public final class StepsOnStage extends StepAudience {
                             Term.PARTITION, "^[a-z]+-\\d+$",
                             Term.CONSUMER_GROUP, "\\bgroup\\b",
                             Term.COMMITTED_OFFSET, "committed",
-                            Term.REBALANCE, "REBALANCING",
+                            Term.REBALANCE, "(?i)rebalancing",
                             Term.ISR, "in.sync|LAG(GING)?\\b",
-                            Term.LEADER_EPOCH, "epoch",
+                            Term.LEADER_EPOCH, "(?<!producer )epoch",
                             Term.CONTROLLER, "CTRL|^C$",
                             Term.INTERNAL_TOPIC, "internal|^__",
                             Term.PORT, "^:\\d+$"));

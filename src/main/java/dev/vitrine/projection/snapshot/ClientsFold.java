@@ -52,6 +52,7 @@ public final class ClientsFold implements Copyable {
     private static final long FORGET_EVERY_MS = 500;
 
     private final ActivityLog activity;
+    private final ClientRunsFold runs;
     private final Map<String, Client> clients = new LinkedHashMap<>();
     private final Map<Wire, String> connections = new LinkedHashMap<>();
 
@@ -62,8 +63,9 @@ public final class ClientsFold implements Copyable {
     private boolean overflowReported;
     private long nextForgetMs;
 
-    public ClientsFold(ActivityLog activity) {
+    public ClientsFold(ActivityLog activity, ClientRunsFold runs) {
         this.activity = activity;
+        this.runs = runs;
     }
 
     /// A connection of a node. Each node numbers its own connections.
@@ -76,10 +78,11 @@ public final class ClientsFold implements Copyable {
         client.topics = event.topics();
         client.group = event.group();
         client.settings = new LinkedHashMap<>(event.settings());
-        Client before = clients.remove(event.client());
-        // A producer that starts again continues its totals.
+        Client before = clients.get(event.client());
+        // A client that starts again keeps its place, and a producer continues its totals.
         client.lost = before == null ? 0 : before.lost;
         clients.put(event.client(), client);
+        runs.started(event);
 
         activity.emit(
                 event.atMs(),
@@ -308,6 +311,7 @@ public final class ClientsFold implements Copyable {
         RequestApi api = RequestApi.of(event.api());
         if (api == RequestApi.PRODUCE) {
             client.produces = true;
+            runs.produced(client.name);
             link.produced.seen(about, event.atMs());
         } else if (CONSUME.contains(api)) {
             client.consumes = true;
@@ -386,11 +390,12 @@ public final class ClientsFold implements Copyable {
                 .removeIf(client ->
                         client.goneAtMs != ClientView.HERE
                                 && nowMs - client.goneAtMs > SnapshotLimits.GONE_CLIENT_KEPT_MS);
+        runs.retain(clients.keySet());
     }
 
     public List<ClientView> view(long nowMs, DeliveriesFold deliveries) {
         return clients.values().stream()
-                .map(client -> client.view(nowMs, deliveries.of(client.name)))
+                .map(client -> client.view(nowMs, deliveries.of(client.name), runs))
                 .toList();
     }
 
@@ -435,7 +440,7 @@ public final class ClientsFold implements Copyable {
             return links.computeIfAbsent(node, absent -> new LinkFold());
         }
 
-        ClientView view(long nowMs, Delivery delivery) {
+        ClientView view(long nowMs, Delivery delivery, ClientRunsFold runs) {
             List<Snapshot.Link> linkViews =
                     links.entrySet().stream()
                             .map(entry -> entry.getValue().view(entry.getKey(), nowMs))
@@ -459,7 +464,8 @@ public final class ClientsFold implements Copyable {
                     readReplicas,
                     requests.view(),
                     errors.view(),
-                    delivery);
+                    delivery,
+                    runs.view(name, produces, group));
         }
     }
 

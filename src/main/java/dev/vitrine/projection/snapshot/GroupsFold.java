@@ -25,6 +25,7 @@ import java.util.TreeSet;
 public final class GroupsFold implements Copyable {
     private final ActivityLog activity;
     private final TopicsFold topics;
+    private final ClientRunsFold runs;
     private final Map<String, Group> groups = new TreeMap<>();
     private long nextLagSampleMs = Long.MIN_VALUE;
     private long nextPartitionLagSampleMs = Long.MIN_VALUE;
@@ -32,9 +33,10 @@ public final class GroupsFold implements Copyable {
     /// The histories of the groups with recent events, the most recent last.
     private final Map<String, GroupHistoryFold> pasts = new LinkedHashMap<>();
 
-    public GroupsFold(ActivityLog activity, TopicsFold topics) {
+    public GroupsFold(ActivityLog activity, TopicsFold topics, ClientRunsFold runs) {
         this.activity = activity;
         this.topics = topics;
+        this.runs = runs;
     }
 
     /// Whether an event comes from a group's former coordinator. A node that is cut off does not
@@ -331,6 +333,7 @@ public final class GroupsFold implements Copyable {
         GroupStep step = group.step;
         return new GroupView(
                 group.name,
+                runs.ofGroup(group.name),
                 lastChange == null ? Event.OUTSIDE : lastChange.node(),
                 step == null ? GroupProtocol.UNKNOWN : step.protocol(),
                 step == null ? GroupState.UNKNOWN : step.state(),
@@ -377,6 +380,7 @@ public final class GroupsFold implements Copyable {
         }
         Group group = new Group(name);
         groups.put(name, group);
+        runs.groupSeen(name);
         return group;
     }
 

@@ -511,7 +511,8 @@ public record Snapshot(
             Map<TopicPartition, Integer> readReplicas,
             Map<String, Long> requests,
             Map<String, Long> errors,
-            Delivery delivery) {
+            Delivery delivery,
+            ClientRun run) {
         public static final long HERE = -1;
 
         /// Its topics as a text: `orders, payments`.
@@ -543,7 +544,8 @@ public record Snapshot(
                     readReplicas,
                     requests,
                     errors,
-                    delivery);
+                    delivery,
+                    run);
         }
 
         /// Whether it is a producer that wants no answer: with acks=0 nobody acknowledges anything.
@@ -586,8 +588,10 @@ public record Snapshot(
     /// @param lagHistory total lag, oldest first, one each [SnapshotLimits#LAG_SAMPLE_MS];
     ///   [Lag#UNKNOWN] while it was not known
     /// @param past its recent history; [GroupHistory#NONE] when that is not kept
+    /// @param ordinal see [ClientRun#ordinal]
     public record GroupView(
             String name,
+            int ordinal,
             int coordinator,
             GroupProtocol protocol,
             GroupState state,
@@ -611,6 +615,7 @@ public record Snapshot(
         public GroupView withLags(List<Lag> others) {
             return new GroupView(
                     name,
+                    ordinal,
                     coordinator,
                     protocol,
                     state,

@@ -130,6 +130,7 @@ public final class LessonLayout {
                 List.of(
                         model.termsProperty(),
                         model.turnProperty(),
+                        model.stepProperty(),
                         model.references().allProperty(),
                         model.references().litProperty(),
                         model.languageProperty())) {
@@ -268,6 +269,7 @@ public final class LessonLayout {
                         true,
                         known == null ? EnumSet.allOf(Term.class) : known,
                         turn == null ? List.of() : turn.due(),
+                        model.actions(),
                         holds,
                         model.references().allProperty().get(),
                         model.references().litProperty().get()));

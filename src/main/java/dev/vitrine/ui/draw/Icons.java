@@ -63,6 +63,15 @@ final class Icons {
                             new double[] {x - 3, x + 4, x - 3},
                             new double[] {y - 4.5, y, y + 4.5},
                             3);
+            case WRITES, READS -> {
+                boolean writes = icon.glyph() == Shape.Glyph.WRITES;
+                double bar = writes ? x + 5 : x - 5;
+                double tip = writes ? x + 2 : x + 5;
+                g.strokeLine(bar, y - 4.5, bar, y + 4.5);
+                g.strokeLine(tip - 7, y, tip, y);
+                g.strokeLine(tip - 3, y - 3, tip, y);
+                g.strokeLine(tip - 3, y + 3, tip, y);
+            }
             case DOTS -> {
                 for (int i = -1; i <= 1; i++) {
                     g.fillOval(x + i * 4.5 - 1.2, y - 1.2, 2.4, 2.4);

@@ -338,6 +338,10 @@ public sealed interface Shape {
         BARS,
         /// Resume.
         TRIANGLE,
+        /// An arrow to a bar: a producer.
+        WRITES,
+        /// An arrow from a bar: a consumer.
+        READS,
         /// Three dots: more actions.
         DOTS,
         /// An exclamation mark: a problem.

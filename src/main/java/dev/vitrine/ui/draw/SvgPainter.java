@@ -270,6 +270,15 @@ public final class SvgPainter {
                                             + " l 7 4.5 l -7 4.5 z")
                             .fill(tint)
                             .end();
+            case WRITES, READS -> {
+                boolean writes = icon.glyph() == Shape.Glyph.WRITES;
+                double bar = writes ? x + 5 : x - 5;
+                double tip = writes ? x + 2 : x + 5;
+                line(bar, y - 4.5, bar, y + 4.5).stroke(tint, 1.6, Shape.Dash.SOLID).end();
+                line(tip - 7, y, tip, y).stroke(tint, 1.6, Shape.Dash.SOLID).end();
+                line(tip - 3, y - 3, tip, y).stroke(tint, 1.6, Shape.Dash.SOLID).end();
+                line(tip - 3, y + 3, tip, y).stroke(tint, 1.6, Shape.Dash.SOLID).end();
+            }
             case DOTS -> {
                 for (int i = -1; i <= 1; i++) {
                     circle(x + i * 4.5, y, 1.2).fill(tint).end();

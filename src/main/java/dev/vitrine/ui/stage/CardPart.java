@@ -23,7 +23,7 @@ import java.util.List;
 
 /// A part of a client's card, or of the head of a group's frame. The parts are drawn from top to
 /// bottom.
-sealed interface CardPart {
+interface CardPart {
     double height();
 
     /// What it says, for screen readers.
@@ -124,6 +124,26 @@ sealed interface CardPart {
                     x = drawing.label(x, y, shown, span.style(), span.ink(), ground) + SPAN_GAP;
                 }
             }
+        }
+    }
+
+    /// A pill on a line of its own.
+    record Pill(CardBadge pill) implements CardPart {
+        private static final double AIR = 4;
+
+        @Override
+        public double height() {
+            return DrawingBuilder.PILL_HEIGHT + AIR;
+        }
+
+        @Override
+        public String text() {
+            return pill.text();
+        }
+
+        @Override
+        public void draw(DrawingBuilder drawing, Box area, Tint ground) {
+            pill.draw(drawing, area.x(), area.centreY(), DrawingBuilder.PILL_HEIGHT, ground);
         }
     }
 

@@ -5,14 +5,18 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +24,7 @@ import java.util.stream.Stream;
 
 /// The card of a client: what it says, and how it is drawn. [ClientSummary] makes it.
 ///
+/// @param state null for none
 /// @param badges at the name, the most important first
 /// @param asides texts for the place beside the name, the longest first; the first that fits is
 ///   shown
@@ -30,6 +35,7 @@ record ClientCard(
         StageClient client,
         StageOptions options,
         ClientDetail detail,
+        @Nullable ClientState state,
         List<CardBadge> badges,
         List<String> asides,
         List<CardPart> parts,
@@ -37,12 +43,13 @@ record ClientCard(
         implements ColumnItem {
     static final double RADIUS = 11;
     private static final double ROW_RADIUS = 6;
-    private static final double PADDING = 12;
+    private static final double PADDING = 10;
     private static final double ROW_PADDING = 4;
 
     /// Above the name and below the last part.
     private static final double AIR = 9;
 
+    private static final double LOW_AIR = 4;
     private static final double NAME = 20;
     private static final double ASIDE_GAP = 8;
 
@@ -56,7 +63,11 @@ record ClientCard(
         if (detail.countsMembers()) {
             return 0;
         }
-        return detail == ClientDetail.ROW ? NAME : NAME + 2 * AIR;
+        return NAME + 2 * air(detail);
+    }
+
+    private static double air(ClientDetail detail) {
+        return detail == ClientDetail.ROW ? 0 : detail == ClientDetail.LOW ? LOW_AIR : AIR;
     }
 
     @Override
@@ -73,13 +84,20 @@ record ClientCard(
         return detail == ClientDetail.ROW;
     }
 
+    /// Whether it is no member of its group any more. With the internals it stays in the frame.
+    boolean isOut() {
+        return !options.showsInternals() && state != null && client.member() == null;
+    }
+
     @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
         places.add(client, box);
         Tint ground = plate(drawing, box, client.isLit(highlight));
-        drawing.add(element(box));
+        Subject subject = new Subject.OfClient(client.name());
+        Ink ink = ClientColours.ink(client);
+        drawing.add(element(box).with(new SignMeaning(null, List.of(subject), null, ink)));
         double padding = isRow() ? ROW_PADDING : PADDING;
-        double top = box.y() + (isRow() ? 0 : AIR);
+        double top = box.y() + air(detail);
         Box line = new Box(box.x() + padding, top, box.width() - 2 * padding, NAME);
         nameLine(drawing, line, ground);
         CardPart.drawAll(drawing, all(), line.x(), line.bottom(), line.width(), ground);
@@ -91,19 +109,24 @@ record ClientCard(
             return Tint.of(Ink.STAGE);
         }
         Tint ground = Tint.mix(Ink.CARD, client.isHere() ? 1 : 0.45, Ink.STAGE);
+        ClientView view = client.view();
+        Produced results = view == null ? null : view.produced();
+        boolean hasLost = results != null && results.lost() > 0;
+        Ink edge = hasLost ? Ink.DANGER : client.isHere() ? Ink.CARD_BORDER : Ink.FAINT;
         drawing.add(
                 new Shape.Plate(
                         box,
                         isRow() ? ROW_RADIUS : RADIUS,
                         ground,
-                        Tint.of(selected ? Ink.ACCENT : Ink.CARD_BORDER),
-                        selected ? 2 : 1,
+                        Tint.of(selected ? Ink.ACCENT : edge),
+                        selected || hasLost ? 2 : 1,
                         client.isHere() || selected ? Shape.Dash.SOLID : Shape.Dash.DASHED));
         return ground;
     }
 
-    private void nameLine(DrawingBuilder drawing, Box line, Tint ground) {
-        TextStyle style = isRow() ? TextStyle.SMALL_STRONG : TextStyle.TITLE;
+    private void nameLine(DrawingBuilder drawing, Box whole, Tint ground) {
+        Box line = afterIcon(drawing, whole, ground);
+        TextStyle style = nameStyle(drawing, line.width());
         TextStyle asideStyle = isRow() ? TextStyle.SMALL : TextStyle.BODY;
         double y = line.centreY();
         double nameWidth = drawing.width(name(), style);
@@ -117,6 +140,34 @@ record ClientCard(
                 return;
             }
         }
+    }
+
+    /// Draws the icon, unless it would cut the name.
+    ///
+    /// @return the rest of the line
+    private Box afterIcon(DrawingBuilder drawing, Box line, Tint ground) {
+        double rest = line.width() - ClientIcon.WIDTH;
+        if (isRow()
+                || client.kind() == StageClient.Kind.OTHER
+                || drawing.width(name(), TextStyle.TITLE) > rest) {
+            return line;
+        }
+        boolean produces = client.kind() == StageClient.Kind.PRODUCER;
+        ClientIcon.draw(
+                drawing, line.x(), line.centreY(), produces, ClientColours.ink(client), ground);
+        return new Box(line.right() - rest, line.y(), rest, line.height());
+    }
+
+    private TextStyle nameStyle(DrawingBuilder drawing, double width) {
+        if (isRow()) {
+            return TextStyle.SMALL_STRONG;
+        }
+        double taken = badges.stream().mapToDouble(badge -> badge.pitch(drawing)).sum();
+        boolean hasRoom =
+                detail == ClientDetail.FULL
+                        && !options.showsInternals()
+                        && drawing.width(name(), TextStyle.HEADING) + taken <= width;
+        return hasRoom ? TextStyle.HEADING : TextStyle.TITLE;
     }
 
     private List<CardPart> all() {
@@ -158,6 +209,7 @@ record ClientCard(
     private String plainTip() {
         List<String> lines = new ArrayList<>();
         lines.add(say("client id %s", client.name()));
+        badges.forEach(badge -> lines.add(badge.text()));
         asides.stream().findFirst().ifPresent(lines::add);
         all().forEach(part -> lines.add(part.text()));
         lines.removeIf(String::isEmpty);

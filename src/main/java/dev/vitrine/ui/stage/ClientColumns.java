@@ -23,9 +23,6 @@ import java.util.stream.IntStream;
 /// in the frames of their groups. A column that is too low first shows less [ClientDetail], and
 /// then leaves clients out.
 final class ClientColumns {
-    /// The longest list of received records.
-    private static final int RECEIVED_MAX = 8;
-
     private static final double GAP_MIN = 14;
     private static final double GAP_MAX = 48;
 
@@ -42,6 +39,7 @@ final class ClientColumns {
 
     /// The reasons to keep an item in a column that is too low, the weakest first.
     private enum Rank {
+        NOT_STARTED,
         ENDED,
         ENDED_AND_USES_THE_SUBJECT,
         RUNS,
@@ -55,7 +53,8 @@ final class ClientColumns {
             StageContent content,
             Highlight highlight,
             List<Subject> pointedOut,
-            ReceivedRecords received) {
+            ReceivedRecords received,
+            RecordContents contents) {
         this.drawing = drawing;
         this.content = content;
         this.options = content.options();
@@ -63,7 +62,11 @@ final class ClientColumns {
         this.pointedOut = pointedOut;
         this.summary =
                 new ClientSummary(
-                        drawing, content, received, TurnControl.of(options, content.snapshot()));
+                        drawing,
+                        content,
+                        received,
+                        contents,
+                        TurnControl.of(options, content.snapshot()));
     }
 
     /// @return where the cards are
@@ -80,18 +83,28 @@ final class ClientColumns {
         return new Box(whole.x(), whole.y(), whole.width(), height);
     }
 
+    /// The notes go first, and then details. Results go only for the cards that a step is about.
     private List<ColumnItem> producers(Box column) {
         List<StageClient> clients = StageClient.left(content);
-        List<ColumnItem> full = producers(clients, ClientDetail.FULL, column.width());
-        return full.size() == 1 || needed(full) <= column.height()
-                ? full
-                : producers(clients, ClientDetail.SHORT, column.width());
+        double width = column.width();
+        for (int notes = options.showsInternals() ? 0 : 1; notes >= 0; notes--) {
+            List<ColumnItem> full = producers(clients, ClientDetail.FULL, notes, width);
+            if (needed(full) <= column.height() || (full.size() == 1 && notes == 0)) {
+                return full;
+            }
+        }
+        List<ColumnItem> items = producers(clients, ClientDetail.SHORT, 0, width);
+        List<ColumnItem> subjects =
+                items.stream().filter(item -> rank(item) == Rank.IS_THE_SUBJECT).toList();
+        return needed(subjects) <= column.height() || options.showsInternals()
+                ? items
+                : producers(clients, ClientDetail.LOW, 0, width);
     }
 
     private List<ColumnItem> producers(
-            List<StageClient> clients, ClientDetail detail, double width) {
+            List<StageClient> clients, ClientDetail detail, int notes, double width) {
         List<ColumnItem> items = new ArrayList<>();
-        clients.forEach(client -> items.add(summary.card(client, detail, 0, width)));
+        clients.forEach(client -> items.add(summary.card(client, detail, notes, width)));
         addOutlines(items, true);
         return items;
     }
@@ -108,7 +121,7 @@ final class ClientColumns {
             double spare = column.height() - needed(items);
             if (spare >= 0) {
                 double each = spare / Math.max(1, clients.size()) - ConsumerSummary.LIST_AIR;
-                int records = Math.min(RECEIVED_MAX, (int) (each / CardPart.Line.HEIGHT));
+                int records = (int) (each / CardPart.Line.HEIGHT);
                 return detail == ClientDetail.FULL && records > 0
                         ? consumers(clients, detail, records, column.width())
                         : items;
@@ -152,27 +165,31 @@ final class ClientColumns {
             int records,
             double width) {
         GroupView group = content.snapshot().group(name);
-        GroupHead head = new GroupHead(name, group, options);
+        Ink ink =
+                group == null
+                        ? ClientColours.ink(clients.getFirst())
+                        : Ink.hueText(ClientColours.hue(group));
+        GroupHead head = new GroupHead(name, group, ink, content);
         List<ClientCard> cards = new ArrayList<>();
         if (!detail.countsMembers()) {
             double cardWidth = width - 2 * GroupFrame.PADDING;
             clients.forEach(client -> cards.add(summary.card(client, detail, records, cardWidth)));
         }
         List<CardPart> lines = head.lines(drawing, detail, GroupFrame.inner(width));
-        return new GroupFrame(head, lines, clients, cards);
+        return new GroupFrame(
+                head,
+                lines,
+                clients,
+                cards.stream().filter(card -> !card.isOut()).toList(),
+                cards.stream().filter(ClientCard::isOut).toList());
     }
 
-    /// Adds the places of the clients that the student is to start, or says that a column is empty.
+    /// Adds the places of the clients that the step will start, or says that a column is empty.
     private void addOutlines(List<ColumnItem> items, boolean produces) {
-        for (TurnControl control : summary.controls()) {
-            if (control.produces() == produces
-                    && content.snapshot().client(control.client()) == null) {
-                items.add(new ColumnItem.Outline(control.words(), control));
-            }
-        }
+        items.addAll(ClientOutline.of(content, summary.controls(), produces));
         if (items.isEmpty() && options.showsInternals()) {
             String words = say(produces ? "no producer yet" : "no consumer yet");
-            items.add(new ColumnItem.Outline(words, null));
+            items.add(new ColumnItem.Empty(words));
         }
     }
 
@@ -215,7 +232,12 @@ final class ClientColumns {
 
     private Rank rank(ColumnItem item) {
         return switch (item) {
-            case ColumnItem.Outline _ -> Rank.IS_THE_SUBJECT;
+            case ColumnItem.Empty _ -> Rank.IS_THE_SUBJECT;
+            case ClientOutline outline ->
+                    outline.start() != null
+                                    || outline.about().stream().anyMatch(pointedOut::contains)
+                            ? Rank.IS_THE_SUBJECT
+                            : Rank.NOT_STARTED;
             case ClientCard card -> rank(List.of(card.client()));
             case GroupFrame frame -> {
                 Subject group = new Subject.OfGroup(frame.head().name());

@@ -10,6 +10,8 @@ enum ClientDetail {
     SHORT,
     /// A consumer has only its name and what is beside it.
     NAME,
+    /// The same on a lower card.
+    LOW,
     /// A member of a group is a low row, with the number of its partitions and its lag.
     ROW,
     /// A group counts its members.
@@ -22,7 +24,7 @@ enum ClientDetail {
     static List<ClientDetail> allowedBy(StageOptions options) {
         return options.showsInternals()
                 ? List.of(FULL, SHORT, ROW, COUNT, BRIEF)
-                : List.of(FULL, SHORT, NAME);
+                : List.of(FULL, SHORT, NAME, LOW);
     }
 
     /// Whether the members of a group have no cards.
@@ -32,6 +34,6 @@ enum ClientDetail {
 
     /// The detail of a card that is in no frame.
     ClientDetail alone() {
-        return compareTo(NAME) > 0 ? NAME : this;
+        return compareTo(LOW) > 0 ? NAME : this;
     }
 }

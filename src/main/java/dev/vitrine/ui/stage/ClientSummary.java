@@ -2,12 +2,16 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Link;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,29 +24,54 @@ record ClientSummary(
         DrawingBuilder drawing,
         StageContent content,
         ReceivedRecords received,
+        RecordContents contents,
         List<TurnControl> controls) {
-    /// @param records how many of the records that it received the card may list
+    /// Below a name tag.
+    private static final double TAG_AIR = 3;
+
+    /// @param records how many of the records that it received the card may list. Above 0 a
+    ///   producer has room for its note
     /// @param cardWidth of the whole card
     ClientCard card(StageClient client, ClientDetail detail, int records, double cardWidth) {
         StageOptions options = content.options();
         ClientView view = client.view();
         double width = ClientCard.inner(cardWidth);
+        ClientState state = ClientState.of(client, content, contents);
         List<String> asides = List.of();
         List<CardPart> parts = new ArrayList<>();
         List<CardPart> extras = new ArrayList<>();
         if (view != null && options.showsInternals() && hasSettingsLine(client, detail)) {
             parts.add(CardPart.Line.firstThatFits(drawing, settings(view), Ink.MUTED, width));
         }
+        Subject subject = new Subject.OfClient(client.name());
+        if (!options.showsInternals()
+                && (detail.compareTo(ClientDetail.SHORT) <= 0
+                        || options.refersTo(Sign.NAME_TAG, subject))) {
+            List<CardPart> tag = new NameTag(drawing, content, client, width).parts();
+            parts.addAll(tag);
+            parts.add(new CardPart.Space(tag.isEmpty() ? 0 : TAG_AIR));
+        }
         if (client.kind() == StageClient.Kind.CONSUMER) {
-            ConsumerSummary consumer = new ConsumerSummary(content, client);
+            ConsumerSummary consumer = new ConsumerSummary(content, client, state);
             asides = consumer.asides(detail);
             parts.addAll(consumer.parts(drawing, detail, width));
-            extras.addAll(consumer.received(received, records));
+            List<CardPart> order =
+                    new ReadingOrder(drawing, content, contents, client, width).parts(received);
+            boolean showsOrder =
+                    !order.isEmpty()
+                            && (options.refersTo(Sign.ORDER, subject)
+                                    || (!consumer.isOneOfMany()
+                                            && CardPart.heightOf(order)
+                                                    <= records * CardPart.Line.HEIGHT));
+            extras.addAll(showsOrder ? order : consumer.received(received, records));
         } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
-            parts.addAll(new ProducerSummary(drawing, view, width).parts(options, detail));
-        }
-        if (view != null && !view.isHere()) {
-            asides = List.of(say(view.exception().isEmpty() ? "closed" : "error"));
+            parts.addAll(new ProducerSummary(drawing, content, view, width).parts(detail));
+            if (!options.showsInternals()) {
+                Ink ink = ClientColours.ink(client);
+                extras.addAll(
+                        new ProducerNote(drawing, content, contents, view, ink, width)
+                                .parts(records > 0 || options.refersTo(Sign.NOTE, subject)));
+            }
         }
         for (TurnControl control : controls) {
             if (control.client().equals(client.name())) {
@@ -50,11 +79,22 @@ record ClientSummary(
             }
         }
         return new ClientCard(
-                client, options, detail, badges(client, detail), asides, parts, extras);
+                client,
+                options,
+                detail,
+                state,
+                badges(client, state, detail),
+                asides,
+                parts,
+                extras);
     }
 
-    private List<CardBadge> badges(StageClient client, ClientDetail detail) {
+    private List<CardBadge> badges(
+            StageClient client, @Nullable ClientState state, ClientDetail detail) {
         List<CardBadge> badges = new ArrayList<>();
+        if (state != null) {
+            badges.add(state.pill(client.name()));
+        }
         if (!content.options().showsInternals()) {
             return badges;
         }

@@ -1,8 +1,10 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
@@ -23,9 +25,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Says what a consumer reads, and what it has received.
-record ConsumerSummary(StageContent content, StageClient consumer) {
+record ConsumerSummary(StageContent content, StageClient consumer, @Nullable ClientState state) {
     /// Above the list of records.
     static final double LIST_AIR = 4;
+
+    /// The longest list of received records.
+    private static final int RECEIVED_MAX = 5;
 
     /// How much it has read, and its partitions, as far as the detail allows.
     List<CardPart> parts(DrawingBuilder drawing, ClientDetail detail, double width) {
@@ -41,8 +46,21 @@ record ConsumerSummary(StageContent content, StageClient consumer) {
         }
         if (detail == ClientDetail.FULL || detail == ClientDetail.SHORT) {
             parts.addAll(assignment(drawing, width));
+            if (isBack()) {
+                parts.addAll(warning(drawing, say("was thrown out, is back"), width));
+            }
         }
         return parts;
+    }
+
+    /// Whether it lost its place in the group while it ran, and has joined again.
+    private boolean isBack() {
+        StageOptions options = content.options();
+        return !options.showsInternals()
+                && options.explains(Term.HEARTBEAT)
+                && consumer.isHere()
+                && consumer.member() != null
+                && new Membership(consumer).hasLeft();
     }
 
     /// The texts for the place beside its name. They stand in for parts that have no room.
@@ -62,39 +80,79 @@ record ConsumerSummary(StageContent content, StageClient consumer) {
         return List.of(owns + " · " + lag, owns, lag);
     }
 
-    /// Its partitions, or why it has none. A member that has crashed owns them until its session
-    /// ends, which is one of the internals.
+    /// Its partitions, or why it has none. A member that has stopped keeps them until it has left.
     private List<CardPart> assignment(DrawingBuilder drawing, double width) {
         StageOptions options = content.options();
         GroupView group = consumer.group();
-        MemberView member = consumer.member();
-        if (group == null || member == null || !(consumer.isHere() || options.showsInternals())) {
+        if (group == null) {
             return List.of();
         }
-        if (member.assignment().isEmpty()) {
-            boolean isWaiting = group.state().isRebalancing();
+        Membership membership = new Membership(consumer);
+        boolean hasNames = options.explains(Term.PARTITION);
+        if (consumer.member() == null) {
+            // Who had what matters only while others go on.
+            boolean tells = hasNames && !options.showsInternals() && !group.members().isEmpty();
+            List<TopicPartition> had = tells ? membership.had() : List.of();
+            return had.isEmpty() ? List.of() : named(drawing, english("had %s"), had, width);
+        }
+        List<TopicPartition> shown =
+                options.showsInternals() || !consumer.isHere()
+                        ? membership.assigned()
+                        : membership.owned();
+        if (shown.isEmpty()) {
+            List<TopicPartition> gaveBack = hasNames ? membership.gaveBack() : List.of();
+            if (state == ClientState.PAUSED && !gaveBack.isEmpty()) {
+                return named(drawing, english("gave back %s"), gaveBack, width);
+            }
+            boolean isWaiting = group.state().isRebalancing() || !membership.assigned().isEmpty();
             String words = say(isWaiting ? "waits for work" : "has nothing to do");
             Ink ink = isWaiting ? Ink.MUTED : Ink.WARNING_TEXT;
-            return CardPart.Line.wrapped(drawing, words, TextStyle.STRONG, ink, width);
+            return consumer.isHere()
+                    ? CardPart.Line.wrapped(drawing, words, TextStyle.STRONG, ink, width)
+                    : List.of();
         }
-        return options.explains(Term.PARTITION)
-                ? CardPart.Partitions.wrapped(drawing, content, group, member.assignment(), width)
-                : List.of();
+        List<CardPart> parts = new ArrayList<>();
+        if (state == ClientState.AWAY) {
+            parts.addAll(warning(drawing, say("its place is kept"), width));
+        }
+        if (hasNames) {
+            parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, shown, width));
+        }
+        return parts;
+    }
+
+    private static List<CardPart> warning(DrawingBuilder drawing, String words, double width) {
+        return CardPart.Line.wrapped(drawing, words, TextStyle.STRONG, Ink.WARNING_TEXT, width);
+    }
+
+    /// A line with the names of partitions, or else with their number.
+    private static List<CardPart> named(
+            DrawingBuilder drawing, String template, List<TopicPartition> ids, double width) {
+        String names = String.join(", ", ids.stream().map(TopicPartition::toString).toList());
+        String count = say("%s {partition|partitions}", ids.size());
+        List<String> texts = List.of(say(template, names), say(template, count));
+        return List.of(CardPart.Line.firstThatFits(drawing, texts, Ink.MUTED, width));
     }
 
     /// The newest records that it received, as lines.
     List<CardPart> received(ReceivedRecords source, int recordsMax) {
         Consumed consumed = consumed();
-        if (consumed == null || recordsMax == 0) {
+        if (consumed == null || recordsMax == 0 || isOneOfMany()) {
             return List.of();
         }
         List<CardPart> lines = new ArrayList<>();
-        source.newest(consumer.name(), consumed.consumed(), recordsMax)
+        source.newest(consumer.name(), consumed.consumed(), Math.min(recordsMax, RECEIVED_MAX))
                 .forEach(record -> lines.add(line(record)));
         if (!lines.isEmpty()) {
             lines.addFirst(new CardPart.Space(LIST_AIR));
         }
         return lines;
+    }
+
+    /// Where members share partitions, the marks in the logs show who has read what.
+    boolean isOneOfMany() {
+        GroupView group = consumer.group();
+        return group != null && group.members().size() > 1 && group.lags().size() > 1;
     }
 
     private CardPart line(ReceivedRecord record) {
@@ -141,7 +199,8 @@ record ConsumerSummary(StageContent content, StageClient consumer) {
                 return List.of(say("has read %s of %s", number, all), say("%s of %s", number, all));
             }
         }
-        return List.of(say("has read %s", number), number);
+        String sentence = say("has read %s", number);
+        return content.options().showsInternals() ? List.of(sentence, number) : List.of(sentence);
     }
 
     /// The records that its topics' leaders have stored so far.

@@ -6,6 +6,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
@@ -17,8 +18,13 @@ import java.util.function.ToDoubleFunction;
 ///
 /// @param lines below the group's name
 /// @param cards of its clients; none where its members are only counted
+/// @param former the cards of those that are no members any more; they are below the frame
 record GroupFrame(
-        GroupHead head, List<CardPart> lines, List<StageClient> clients, List<ClientCard> cards)
+        GroupHead head,
+        List<CardPart> lines,
+        List<StageClient> clients,
+        List<ClientCard> cards,
+        List<ClientCard> former)
         implements ColumnItem {
     /// Around the cards.
     static final double PADDING = 8;
@@ -32,6 +38,7 @@ record GroupFrame(
 
     private static final double NAME_Y = 15;
     private static final double CARD_GAP = 7;
+    private static final double FORMER_GAP = 10;
 
     /// The width for the lines of a frame.
     static double inner(double width) {
@@ -49,6 +56,12 @@ record GroupFrame(
     }
 
     private double height(ToDoubleFunction<ClientCard> ofCard) {
+        return frameHeight(ofCard)
+                + former.stream().mapToDouble(ofCard).sum()
+                + FORMER_GAP * former.size();
+    }
+
+    private double frameHeight(ToDoubleFunction<ClientCard> ofCard) {
         double all = cards.stream().mapToDouble(ofCard).sum() + gap() * (cards.size() - 1);
         return headHeight() + (cards.isEmpty() ? 0 : all + PADDING);
     }
@@ -62,26 +75,27 @@ record GroupFrame(
     }
 
     @Override
-    public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+    public void draw(DrawingBuilder drawing, Box whole, Highlight highlight, ClientPlaces places) {
+        Box box = new Box(whole.x(), whole.y(), whole.width(), frameHeight(ClientCard::height));
         String name = head.name();
         GroupView group = head.group();
         Subject subject = new Subject.OfGroup(name);
-        boolean isCounted = cards.size() < clients.size();
+        boolean isCounted = cards.size() + former.size() < clients.size();
         boolean selected =
                 highlight.has(subject)
                         || (isCounted && clients.stream().anyMatch(each -> each.isLit(highlight)));
-        Tint edge = selected ? Tint.of(Ink.ACCENT) : Tint.mix(Ink.FAINT, 0.6, Ink.STAGE);
         places.addGroup(name, box);
-        drawing.add(new Shape.Plate(box, RADIUS, null, edge, selected ? 2 : 1, Shape.Dash.SOLID));
+        drawing.add(plate(box, selected));
         drawing.add(
                 new DrawnElement(
-                        "group-" + name,
-                        DrawnElement.Role.GROUP,
-                        name,
-                        group == null ? "" : group.state().toString(),
-                        head.tip(),
-                        box,
-                        subject));
+                                "group-" + name,
+                                DrawnElement.Role.GROUP,
+                                name,
+                                group == null ? "" : group.state().toString(),
+                                head.tip(),
+                                whole,
+                                subject)
+                        .with(new SignMeaning(null, List.of(subject), null, head.ink())));
         Box lastLine = drawHead(drawing, box);
         if (isCounted) {
             String count = lines.getLast().text();
@@ -101,11 +115,34 @@ record GroupFrame(
             card.draw(drawing, place, highlight, places);
             y += card.height() + gap();
         }
+        y = box.bottom() + FORMER_GAP;
+        for (ClientCard card : former) {
+            Box place = new Box(box.x() + PADDING, y, box.width() - 2 * PADDING, card.height());
+            card.draw(drawing, place, highlight, places);
+            y = place.bottom() + FORMER_GAP;
+        }
+    }
+
+    /// In a lesson the selection is no news, so the frame keeps the group's colour.
+    private Shape plate(Box box, boolean selected) {
+        if (head.showsRebalance()) {
+            return new Shape.Plate(
+                    box, RADIUS, ground(), Tint.of(Ink.WARNING), 2, Shape.Dash.SOLID);
+        }
+        Tint edge =
+                selected && !head.options().isLesson()
+                        ? Tint.of(Ink.ACCENT)
+                        : Tint.mix(head.ink(), 0.6, Ink.STAGE);
+        return new Shape.Plate(box, RADIUS, null, edge, selected ? 2 : 1, Shape.Dash.SOLID);
+    }
+
+    private Tint ground() {
+        return head.showsRebalance() ? Tint.mix(Ink.WARNING, 0.12, Ink.CARD) : Tint.of(Ink.STAGE);
     }
 
     /// @return the place of the last line
     private Box drawHead(DrawingBuilder drawing, Box box) {
-        Tint ground = Tint.of(Ink.STAGE);
+        Tint ground = ground();
         TextStyle style = TextStyle.STRONG;
         double x = box.x() + TEXT_LEFT;
         double height = CardPart.Line.HEIGHT;
@@ -114,7 +151,8 @@ record GroupFrame(
         double room =
                 CardBadge.drawAll(drawing, head.badges(), line, drawing.width(name, style), ground);
         String title = drawing.width(head.title(), style) <= room ? head.title() : name;
-        drawing.label(x, line.centreY(), drawing.fit(title, room, style), style, Ink.TEXT, ground);
+        drawing.label(
+                x, line.centreY(), drawing.fit(title, room, style), style, head.ink(), ground);
         CardPart.drawAll(drawing, lines, x, line.bottom(), inner(box.width()), ground);
         return new Box(x, line.y() + CardPart.heightOf(lines), line.width(), height);
     }

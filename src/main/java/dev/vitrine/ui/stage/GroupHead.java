@@ -3,11 +3,15 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.GroupProtocol;
 import dev.vitrine.projection.snapshot.GroupState;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.LagText;
 import dev.vitrine.ui.theme.Ink;
@@ -22,19 +26,40 @@ import java.util.Locale;
 /// Says what is explained about a group, for the head of its frame.
 ///
 /// @param group null while no coordinator knows it
-record GroupHead(String name, @Nullable GroupView group, StageOptions options) {
+/// @param ink its colour
+record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent content) {
+    StageOptions options() {
+        return content.options();
+    }
+
+    /// Whether the whole frame shows a rebalance.
+    boolean showsRebalance() {
+        return group != null
+                && group.state().isRebalancing()
+                && options().explains(Term.REBALANCE)
+                && !options().showsInternals();
+    }
+
     /// Its state. Without the internals only a rebalance is worth a word.
     List<CardBadge> badges() {
-        if (group == null || !options.explains(Term.REBALANCE)) {
+        if (group == null || !options().explains(Term.REBALANCE)) {
             return List.of();
+        }
+        if (showsRebalance()) {
+            Subject subject = new Subject.OfGroup(name);
+            SignMeaning meaning = SignMeaning.of(Sign.STATE, Ink.WARNING_TEXT, subject);
+            return List.of(
+                    CardBadge.pill("state-group-" + name, say("rebalancing"), true, meaning));
         }
         GroupState state = group.state();
         if (state.isRebalancing()) {
             return badge(say("REBALANCING"), Ink.WARNING_TEXT, Ink.WARNING);
         }
         String word = state.toString().toUpperCase(Locale.ROOT);
-        Ink ink = state == GroupState.STABLE ? Ink.GOOD_TEXT : Ink.MUTED;
-        return options.showsInternals() && !word.isEmpty() ? badge(word, ink, ink) : List.of();
+        Ink colour = state == GroupState.STABLE ? Ink.GOOD_TEXT : Ink.MUTED;
+        return options().showsInternals() && !word.isEmpty()
+                ? badge(word, colour, colour)
+                : List.of();
     }
 
     private static List<CardBadge> badge(String word, Ink ink, Ink edge) {
@@ -42,14 +67,17 @@ record GroupHead(String name, @Nullable GroupView group, StageOptions options) {
         return List.of(new CardBadge(word, TextStyle.SMALL_STRONG, ink, tint));
     }
 
-    /// The lines below its name. Their number does not depend on the group's state. Where members
-    /// are counted, the last line does that.
+    /// The lines below its name. With the internals their number does not depend on the group's
+    /// state. Where members are counted, the last line does that.
     List<CardPart> lines(DrawingBuilder drawing, ClientDetail detail, double width) {
-        if (group == null || !options.showsInternals()) {
-            boolean hasLine = options.explains(Term.GENERATION) || options.explains(Term.LAG);
-            return hasLine
-                    ? List.of(CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED))
-                    : List.of();
+        if (group == null || !options().showsInternals()) {
+            boolean hasLine = options().explains(Term.GENERATION) || options().explains(Term.LAG);
+            List<CardPart> lines = new ArrayList<>();
+            if (hasLine) {
+                lines.add(CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
+            }
+            lines.addAll(nobodyReads(drawing, width));
+            return lines;
         }
         List<CardPart> lines = new ArrayList<>();
         lines.add(CardPart.Line.firstThatFits(drawing, protocol(group), Ink.MUTED, width));
@@ -63,12 +91,31 @@ record GroupHead(String name, @Nullable GroupView group, StageOptions options) {
         return lines;
     }
 
+    /// A pill, and below it the partitions that have no owner.
+    private List<CardPart> nobodyReads(DrawingBuilder drawing, double width) {
+        if (group == null || !options().explains(Term.PARTITION)) {
+            return List.of();
+        }
+        List<TopicPartition> ids = Membership.unowned(group);
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        List<Subject> about = new ArrayList<>(List.of(new Subject.OfGroup(name)));
+        ids.forEach(id -> about.add(new Subject.OfPartition(id.topic(), id.partition())));
+        SignMeaning meaning = new SignMeaning(Sign.NOBODY_READS, about, null, Ink.WARNING_TEXT);
+        String words = say("nobody reads");
+        List<CardPart> parts = new ArrayList<>();
+        parts.add(new CardPart.Pill(CardBadge.pill("nobody-reads-" + name, words, false, meaning)));
+        parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, ids, width));
+        return parts;
+    }
+
     String title() {
         return say("group %s", name);
     }
 
     String tip() {
-        return group != null && options.showsInternals()
+        return group != null && options().showsInternals()
                 ? Tooltips.of(group)
                 : (title() + "\n" + explained()).strip();
     }
@@ -76,10 +123,10 @@ record GroupHead(String name, @Nullable GroupView group, StageOptions options) {
     /// Its generation and its lag, as far as they are explained.
     private String explained() {
         List<String> words = new ArrayList<>();
-        if (group != null && options.explains(Term.GENERATION)) {
+        if (group != null && options().explains(Term.GENERATION)) {
             words.add(say("generation %s", grouped(group.generation())));
         }
-        if (group != null && options.explains(Term.LAG) && group.isLagKnown()) {
+        if (group != null && options().explains(Term.LAG) && group.isLagKnown()) {
             words.add(say("lag %s", LagText.total(group.lags())));
         }
         return String.join(" · ", words);

@@ -86,9 +86,9 @@ record PartitionUse(String client, boolean writes, TopicPartition id, int node) 
         boolean isMember = false;
         for (GroupView group : content.groups()) {
             for (MemberView member : group.members()) {
-                if (member.clientId().equals(consumer.name())) {
+                if (Membership.clientOf(group, member).equals(consumer.name())) {
                     isMember = true;
-                    read.addAll(member.assignment());
+                    read.addAll(Membership.owned(group, member));
                 }
             }
         }

@@ -3,10 +3,13 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 
@@ -17,23 +20,46 @@ import java.util.Objects;
 /// Says what a producer does, and what became of its records.
 ///
 /// @param width of the lines
-record ProducerSummary(DrawingBuilder drawing, ClientView producer, double width) {
+record ProducerSummary(
+        DrawingBuilder drawing, StageContent content, ClientView producer, double width) {
     private static final double AIR = 5;
 
-    List<CardPart> parts(StageOptions options, ClientDetail detail) {
+    List<CardPart> parts(ClientDetail detail) {
+        StageOptions options = content.options();
         Produced results = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         List<CardPart> parts = new ArrayList<>();
         if (!options.showsInternals()) {
             if (producer.isHere() && detail == ClientDetail.FULL) {
                 parts.addAll(lines(does(options), TextStyle.BODY, Ink.MUTED));
             }
-            parts.addAll(inWords(results));
+            parts.addAll(detail == ClientDetail.LOW ? List.of() : inWords(results));
         } else if (producer.inApp()) {
             parts.add(inOneLine(results));
         }
         if (results.lost() > 0) {
-            String lost = say("%s lost without an error", grouped(results.lost()));
-            parts.addAll(lines(lost, TextStyle.STRONG, Ink.DANGER_TEXT));
+            parts.addAll(lost(grouped(results.lost()), detail));
+        }
+        return parts;
+    }
+
+    /// A broker that is down may still have the records, so only then the pill leaves out the logs.
+    private List<CardPart> lost(String count, ClientDetail detail) {
+        String whole = say("%s lost: in no log", count);
+        boolean isInNoLog =
+                content.options().explains(Term.LOG) && content.snapshot().brokersDown() == 0;
+        String words =
+                isInNoLog && drawing.pillWidth(whole) <= width ? whole : say("%s lost", count);
+        Subject subject = new Subject.OfClient(producer.name());
+        SignMeaning meaning = SignMeaning.of(Sign.LOST, Ink.DANGER_TEXT, subject);
+        List<CardPart> parts = new ArrayList<>();
+        parts.add(
+                new CardPart.Pill(CardBadge.pill("lost-" + producer.name(), words, true, meaning)));
+        if (detail == ClientDetail.FULL) {
+            String why =
+                    producer.asksForNoAnswer()
+                            ? say("without an error")
+                            : say("it was told “stored”");
+            parts.addAll(lines(why, TextStyle.BODY, Ink.DANGER_TEXT));
         }
         return parts;
     }

@@ -34,8 +34,6 @@ import java.util.List;
 /// Finds the groups that read a partition, and puts their signs around the leader's cells. The
 /// signs that matter most take their places first.
 final class ReaderMarks {
-    private static final int COLOURS = 3;
-
     private static final String READ_COMMITTED = Forms.ISOLATIONS.getLast();
 
     private final StageContent content;
@@ -97,12 +95,9 @@ final class ReaderMarks {
     /// The groups that read a partition.
     private List<Reader> of(TopicPartition id) {
         List<Reader> readers = new ArrayList<>();
-        List<GroupView> groups = content.groups();
-        for (int i = 0; i < groups.size(); i++) {
-            GroupView group = groups.get(i);
+        for (GroupView group : content.groups()) {
             if (content.readingGroups().of(id).contains(group.name())) {
-                int hue = 1 + i % COLOURS * 2;
-                readers.add(reader(group, id, hue));
+                readers.add(reader(group, id, ClientColours.hue(group)));
             }
         }
         return readers;

@@ -74,7 +74,12 @@ record StageClient(
         for (GroupView group : content.groups()) {
             if (view.group().isEmpty() || view.group().equals(group.name())) {
                 for (MemberView member : group.members()) {
-                    if (member.clientId().equals(view.name())) {
+                    // With the internals the stage says what the coordinator says.
+                    String client =
+                            content.options().showsInternals()
+                                    ? member.clientId()
+                                    : Membership.clientOf(group, member);
+                    if (client.equals(view.name())) {
                         return new StageClient(view.name(), Kind.CONSUMER, view, group, member);
                     }
                 }

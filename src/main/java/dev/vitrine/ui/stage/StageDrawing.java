@@ -73,7 +73,7 @@ record StageDrawing(
         InSyncFrame.aroundCards(below, above, content, geometry, brokers);
         CopyLines.draw(above, content, geometry);
         ClientPlaces places =
-                new ClientColumns(above, content, highlight, input.pointedOut(), received)
+                new ClientColumns(above, content, highlight, input.pointedOut(), received, contents)
                         .draw(geometry);
         LinkLines lines = new LinkLines(below, content, geometry, brokers, places, highlight);
         lines.draw();

@@ -362,9 +362,9 @@ public final class StageLayout implements DrawingSource {
         List<TurnControl> controls = TurnControl.of(content.options(), content.snapshot());
         return new StageGeometry.Sides(
                 !StageClient.left(content).isEmpty()
-                        || controls.stream().anyMatch(TurnControl::produces),
+                        || !ClientOutline.of(content, controls, true).isEmpty(),
                 !StageClient.right(content).isEmpty()
-                        || controls.stream().anyMatch(control -> !control.produces()));
+                        || !ClientOutline.of(content, controls, false).isEmpty());
     }
 
     /// Gives the signs of the readers as much height as the cells can spare.

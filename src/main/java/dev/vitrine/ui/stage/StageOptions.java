@@ -3,7 +3,9 @@ package dev.vitrine.ui.stage;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import java.util.Set;
 ///   lesson does not point at is dimmed
 /// @param terms the terms that are explained; labels of others are left out
 /// @param turn the actions of the student's turn that are still to be done; their controls pulse
+/// @param actions all those of the step; a client that they start has an outline until then
 /// @param holds the faults that hold frames. While time stands still all frames wait, and a lesson
 ///   shows only these
 /// @param references what the texts of the step refer to. With references nothing is dimmed
@@ -26,6 +29,7 @@ public record StageOptions(
         boolean isLesson,
         Set<Term> terms,
         List<Action> turn,
+        List<Action> actions,
         Links holds,
         List<Reference> references,
         @Nullable Reference lit) {
@@ -41,6 +45,17 @@ public record StageOptions(
         inOrder.addAll(terms);
         terms = Collections.unmodifiableSet(inOrder);
         turn = List.copyOf(turn);
+    }
+
+    /// Without the actions of a step.
+    public StageOptions(
+            boolean isLesson,
+            Set<Term> terms,
+            List<Action> turn,
+            Links holds,
+            List<Reference> references,
+            @Nullable Reference lit) {
+        this(isLesson, terms, turn, List.of(), holds, references, lit);
     }
 
     /// Without references, and without a fault that holds frames.
@@ -62,6 +77,13 @@ public record StageOptions(
     /// Whether a lesson has explained leader epochs, so that records have their colours.
     boolean coloursEpochs() {
         return isLesson && !showsAll() && terms.contains(Term.LEADER_EPOCH);
+    }
+
+    /// Whether a text of the step refers to this sign of a thing, or to each sign of this kind.
+    boolean refersTo(Sign sign, Subject thing) {
+        return references.stream()
+                .filter(each -> each.sign() == sign)
+                .anyMatch(each -> each.things().isEmpty() || each.subjects().contains(thing));
     }
 
     boolean explains(Term term) {

@@ -87,6 +87,7 @@ record StaleBadge(String client, boolean over, String text, String tip) {
                 over ? Ink.MUTED : Ink.WARNING_TEXT,
                 Tint.of(over ? Ink.CARD_BORDER : Ink.WARNING),
                 over ? Shape.Dash.DASHED : Shape.Dash.SOLID,
+                CardBadge.Form.BADGE,
                 this::element);
     }
 

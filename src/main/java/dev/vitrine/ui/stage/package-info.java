@@ -19,8 +19,10 @@
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
 /// 7. `ClientColumns`: the columns at the sides, and the `ClientDetail` that fits. For each
 ///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with
-///    `ProducerSummary`, `ConsumerSummary` and `StaleBadge`. `GroupFrame` surrounds a group's cards
-///    and shows its `GroupHead`
+///    `ProducerSummary`, `ConsumerSummary` and `StaleBadge`. Its signs are `ClientIcon`,
+///    `ClientColours`, `ClientState` (from its `Membership`), and `NameTag`, `ProducerNote` and
+///    `ReadingOrder` on a `CardNote`. A `ClientOutline` stands for it before it starts.
+///    `GroupFrame` surrounds a group's cards and shows its `GroupHead`
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`
 ///    moves the records, and `LineSigns` shows barriers and answers

@@ -49,6 +49,7 @@ class ClientsOnTheStageTest {
     }
 
     private void stop(String client) {
+        script.emit(new Event.ConsumerStopping(Event.OUTSIDE, script.nowMs(), client));
         script.emit(new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), client, Reason.NONE));
     }
 
@@ -125,10 +126,10 @@ class ClientsOnTheStageTest {
         script.consumer("ann", "orders", "billing");
         billing(ClusterScript.member("ann", "orders", 0));
         stop("ann");
-        assertThat(texts(draw(HEIGHT), "member-ann-id")).contains("closed", "orders-0");
+        assertThat(texts(draw(HEIGHT), "member-ann-id")).contains("left", "orders-0");
 
         billing();
-        assertThat(texts(draw(HEIGHT), "client-ann")).contains("closed").doesNotContain("orders-0");
+        assertThat(texts(draw(HEIGHT), "client-ann")).contains("left").doesNotContain("orders-0");
     }
 
     @Test

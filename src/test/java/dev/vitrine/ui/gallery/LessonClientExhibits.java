@@ -228,6 +228,7 @@ final class LessonClientExhibits {
         consumed(script, "kitchen", 4, 0);
         script.consumer("lobby", "orders", "lobby");
         consumed(script, "lobby", 10, 0);
+        script.emit(new Event.ConsumerStopping(Event.OUTSIDE, script.nowMs(), "lobby"));
         script.emit(new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), "lobby", Reason.NONE));
         script.pass(900);
         return exhibit(

@@ -109,10 +109,10 @@ class LessonClientsTest {
         Drawing all = draw("lesson-group");
         assertThat(texts(all, "group-kitchen"))
                 .contains("group kitchen", "generation 4 · lag 6", "orders-0", "has nothing to do")
-                .doesNotContain("REBALANCING");
+                .doesNotContain("rebalancing");
 
         assertThat(texts(draw("lesson-rebalancing"), "group-kitchen"))
-                .contains("REBALANCING", "waits for work");
+                .contains("rebalancing", "waits for work");
 
         Drawing few = draw("lesson-group", EnumSet.of(Term.RECORD), List.of());
         assertThat(few.element("group-kitchen")).isNull();

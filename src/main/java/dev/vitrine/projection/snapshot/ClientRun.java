@@ -1,0 +1,12 @@
+package dev.vitrine.projection.snapshot;
+
+/// What is known about a client since its newest start.
+///
+/// @param ordinal counts the producers, or else the groups and the consumers without one, in the
+///   order of their first start. The members of a group share its number. [#UNKNOWN] for none
+/// @param startedAtMs [#UNKNOWN] for a client outside the app
+/// @param wasToldToStop whether a consumer was told to stop cleanly
+/// @param producerEpoch the one that a transactional producer has; [#UNKNOWN] for none
+public record ClientRun(int ordinal, long startedAtMs, boolean wasToldToStop, int producerEpoch) {
+    public static final int UNKNOWN = -1;
+}

@@ -1,0 +1,126 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.GroupHistory;
+import dev.vitrine.projection.snapshot.GroupHistory.Hold;
+import dev.vitrine.projection.snapshot.GroupHistory.MemberPast;
+import dev.vitrine.projection.snapshot.GroupHistory.Ownership;
+import dev.vitrine.projection.snapshot.GroupHistory.Rebalance;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.MemberView;
+
+import java.util.List;
+
+/// What the history of its group tells about a consumer.
+record Membership(StageClient client) {
+    static final String INSTANCE_ID = "group.instance.id";
+
+    /// The partitions of a group that no member reads now.
+    static List<TopicPartition> unowned(GroupView group) {
+        return group.past().open().stream()
+                .filter(hold -> hold.ownership() == Ownership.UNOWNED)
+                .map(Hold::id)
+                .toList();
+    }
+
+    /// The assignment of a member without what it has given up, or has not taken yet.
+    static List<TopicPartition> owned(GroupView group, MemberView member) {
+        List<TopicPartition> unowned = unowned(group);
+        return member.assignment().stream().filter(id -> !unowned.contains(id)).toList();
+    }
+
+    /// The client id of a member. For a client that has replaced a static member, the coordinator
+    /// still has the former one's.
+    static String clientOf(GroupView group, MemberView member) {
+        for (MemberPast past : group.past().members()) {
+            if (past.memberId().equals(member.memberId()) && !past.clientId().isEmpty()) {
+                return past.clientId();
+            }
+        }
+        return member.clientId();
+    }
+
+    List<TopicPartition> assigned() {
+        MemberView member = client.member();
+        return member == null ? List.of() : member.assignment();
+    }
+
+    List<TopicPartition> owned() {
+        GroupView group = client.group();
+        MemberView member = client.member();
+        return group == null || member == null ? List.of() : owned(group, member);
+    }
+
+    /// Empty for a dynamic member.
+    String instanceId() {
+        ClientView view = client.view();
+        List<MemberPast> members = members();
+        String known = members.isEmpty() ? "" : members.getLast().instanceId();
+        return view == null ? known : view.settings().getOrDefault(INSTANCE_ID, known);
+    }
+
+    boolean isThrownOut() {
+        ClientView view = client.view();
+        return view != null && view.inApp() && client.member() == null && hasLeft();
+    }
+
+    /// Whether it has lost its place in the group since it started, also if it is back.
+    boolean hasLeft() {
+        return members().stream().anyMatch(member -> !member.isHere());
+    }
+
+    /// Whether it joined in the current rebalance.
+    boolean isNew() {
+        List<MemberPast> members = members();
+        return !members.isEmpty() && members.getLast().joinedMs() >= lastStableMs();
+    }
+
+    /// What it gave up for the current rebalance.
+    List<TopicPartition> gaveBack() {
+        List<Rebalance> rebalances = past().rebalances();
+        return rebalances.isEmpty() || !rebalances.getLast().isOpen()
+                ? List.of()
+                : endedSince(holds(), rebalances.getLast().fromMs());
+    }
+
+    /// What it owned last.
+    List<TopicPartition> had() {
+        List<Hold> holds = holds();
+        return holds.isEmpty() ? List.of() : endedSince(holds, holds.getLast().toMs());
+    }
+
+    private static List<TopicPartition> endedSince(List<Hold> holds, long sinceMs) {
+        return holds.stream()
+                .filter(hold -> hold.toMs() >= sinceMs)
+                .map(Hold::id)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /// When the newest finished rebalance ended.
+    private long lastStableMs() {
+        return past().rebalances().stream().mapToLong(Rebalance::toMs).max().orElse(0);
+    }
+
+    private List<Hold> holds() {
+        List<String> ids = members().stream().map(MemberPast::memberId).toList();
+        return past().ended().stream().filter(hold -> ids.contains(hold.memberId())).toList();
+    }
+
+    /// The members that it has been since its newest start, oldest first.
+    private List<MemberPast> members() {
+        ClientView view = client.view();
+        long startedAtMs = view == null ? GroupHistory.NEVER : view.run().startedAtMs();
+        return past().members().stream()
+                .filter(member -> member.clientId().equals(client.name()))
+                .filter(member -> member.joinedMs() >= startedAtMs)
+                .toList();
+    }
+
+    private GroupHistory past() {
+        GroupView group = client.group();
+        return group == null ? GroupHistory.NONE : group.past();
+    }
+}
