@@ -35,41 +35,56 @@ record CommittedFlags(SignLines lines, boolean isNamed) {
 
     /// @param own the line of the group
     /// @param position the group's mark in that line; null for none
-    void draw(Reader reader, Box own, @Nullable Box position) {
-        String brief =
-                reader.committed() < 0
-                        ? say("nothing committed")
-                        : say("committed %s", NumberFormats.grouped(reader.committed()));
-        String whole = reader.group().name() + ": " + brief;
-        List<String> texts = isNamed ? List.of(whole, brief) : List.of(brief);
+    /// @return the box of the flag; null if there is no room for it
+    @Nullable Box draw(Reader reader, Box own, @Nullable Box position) {
+        String brief = text(reader);
+        List<String> texts = isNamed ? List.of(named(reader), brief) : List.of(brief);
         Box above = lines.above();
-        if (above != null && draw(reader, texts, whole, above, null, lines::take)) {
-            return;
+        Box flag = above == null ? null : draw(reader, texts, above, null, lines::take);
+        if (flag == null) {
+            // The mark of the position names the group.
+            List<String> hanging = position == null ? texts : List.of(brief);
+            flag = draw(reader, hanging, own, position, lines::takeUnwanted);
         }
-        // The mark of the position names the group.
-        texts = position == null ? texts : List.of(brief);
-        if (!draw(reader, texts, whole, own, position, lines::takeUnwanted)
-                && reader.committed() >= 0) {
-            draw(reader, List.of(brief), whole, own, position, lines::take);
+        Box spare = lines.spare();
+        if (flag == null && spare != null) {
+            flag = draw(reader, texts, spare, null, lines::take);
         }
+        return flag == null && reader.committed() >= 0
+                ? draw(reader, List.of(brief), own, position, lines::take)
+                : flag;
     }
 
-    private boolean draw(
+    /// The room that a flag needs after the mark of the position.
+    double width(Reader reader) {
+        return GAP + lines.drawing().pillWidth(text(reader));
+    }
+
+    private static String text(Reader reader) {
+        return reader.committed() < 0
+                ? say("nothing committed")
+                : say("committed %s", NumberFormats.grouped(reader.committed()));
+    }
+
+    private static String named(Reader reader) {
+        return reader.group().name() + ": " + text(reader);
+    }
+
+    private @Nullable Box draw(
             Reader reader,
             List<String> texts,
-            String tip,
             Box line,
             @Nullable Box position,
             Predicate<Box> take) {
         for (String text : texts) {
             for (Box place : places(reader, line, position, lines.drawing().pillWidth(text))) {
                 if (take.test(place)) {
-                    paint(reader, text, tip, place);
-                    return true;
+                    paint(reader, text, named(reader), place);
+                    return place;
                 }
             }
         }
-        return false;
+        return null;
     }
 
     private List<Box> places(Reader reader, Box line, @Nullable Box position, double width) {

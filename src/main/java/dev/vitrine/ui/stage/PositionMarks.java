@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.ui.draw.SignMeaning;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -37,7 +39,7 @@ record PositionMarks(SignLines lines, Box line, Readings readings) {
         }
         Reader reader = readings.reader();
         String offset = NumberFormats.grouped(next);
-        String whole = say("%s reads next: %s", reader.group().name(), offset);
+        String whole = whole();
         List<Form> forms = new ArrayList<>(List.of(new Form(line, whole, false)));
         Box spare = lines.spare();
         if (spare != null) {
@@ -53,7 +55,7 @@ record PositionMarks(SignLines lines, Box line, Readings readings) {
             if (form.text.isEmpty() ? lines.take(box) : lines.takeUnwanted(box)) {
                 write(form, box, lines.track().window().showsEdge(next));
                 lines.describe(
-                        "reads-" + lines.log().row().log().id() + "-" + reader.group().name(),
+                        id(),
                         whole,
                         whole,
                         box,
@@ -63,6 +65,29 @@ record PositionMarks(SignLines lines, Box line, Readings readings) {
             }
         }
         return null;
+    }
+
+    private String whole() {
+        String offset = NumberFormats.grouped(readings.next());
+        return say("%s reads next: %s", readings.reader().group().name(), offset);
+    }
+
+    /// Whether the whole mark and so much more fit into the group's line.
+    boolean leavesRoom(double width) {
+        return place(new Form(line, whole(), false), readings.next()).right() + width
+                <= line.right();
+    }
+
+    /// Lets the flag at the same offset stand for the mark.
+    void nextAt(Box flag) {
+        Reader reader = readings.reader();
+        long next = readings.next();
+        SignMeaning meaning = reader.meaning(Sign.POSITION, reader.textInk(), lines.replica());
+        lines.drawing().sign(id(), whole(), flag, meaning.at(next, next + 1));
+    }
+
+    private String id() {
+        return "reads-" + lines.log().row().log().id() + "-" + readings.reader().group().name();
     }
 
     private Box place(Form form, long next) {

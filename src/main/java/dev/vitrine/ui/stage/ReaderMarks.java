@@ -220,17 +220,31 @@ final class ReaderMarks {
         PositionMarks marks = new PositionMarks(lines, line, readings);
         marks.continued();
         WaitingBrackets brackets = new WaitingBrackets(lines, line, readings);
-        boolean hasSpare = lines.spare() != null;
-        if (hasSpare) {
-            // The position can move to the spare line.
-            brackets.draw(content.options(), null);
-        }
+        CommittedFlags flags = new CommittedFlags(lines, isOneOfSeveral);
         // Without an owner nobody reads next, and the flag says where the next owner starts.
-        Box position = reader.hasOwner() || !hasFlag ? marks.next() : null;
-        if (hasFlag) {
-            new CommittedFlags(lines, isOneOfSeveral).draw(reader, line, position);
-        }
-        if (!hasSpare) {
+        boolean hasPosition = reader.hasOwner() || !hasFlag;
+        if (lines.spare() != null) {
+            // The position comes last, because it has the most places and forms.
+            brackets.draw(content.options(), null);
+            if (hasFlag) {
+                flags.draw(reader, line, null);
+            }
+            if (hasPosition) {
+                marks.next();
+            }
+        } else {
+            // On a tight stage the flag stands for both if they are at the same offset.
+            boolean isOneSign =
+                    hasFlag
+                            && lines.above() == null
+                            && reader.committed() >= 0
+                            && reader.committed() == readings.next()
+                            && !marks.leavesRoom(flags.width(reader));
+            Box position = hasPosition && !isOneSign ? marks.next() : null;
+            Box flag = hasFlag ? flags.draw(reader, line, position) : null;
+            if (hasPosition && isOneSign && flag != null) {
+                marks.nextAt(flag);
+            }
             brackets.draw(content.options(), position);
         }
         ticks.draw();

@@ -19,7 +19,7 @@ final class SignLines {
     /// The height of a sign in a line that is high enough.
     private static final double SIGN = DrawingBuilder.PILL_HEIGHT;
 
-    /// Between two signs of a line.
+    /// Between two signs of a line, and between the offsets and the first line.
     private static final double APART = 2;
 
     /// How far signs may reach into the padding of the card.
@@ -37,7 +37,7 @@ final class SignLines {
     SignLines(LogDrawing log, StageContent content) {
         ReaderRoom room = content.readerRoom();
         this.log = log;
-        this.top = log.track().box().bottom() + RecordMeasures.belowCells(content);
+        this.top = log.track().box().bottom() + RecordMeasures.belowCells(content) + APART;
         this.line = room.line();
         this.above = room.above(content);
         this.spare = room.spare(content);
@@ -78,7 +78,7 @@ final class SignLines {
 
     /// The line below those of the groups; null if there is none.
     @Nullable Box spare() {
-        return spare == 0 ? null : across(top + count * line + 2, spare - 2);
+        return spare == 0 ? null : across(top + count * line, spare - APART);
     }
 
     private Box across(double y, double height) {

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.gallery;
 
+import java.util.Map;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.TopicPartition;
@@ -111,6 +113,20 @@ class ReaderSignsTest {
 
         assertThat(signs(Sign.COMMITTED).getFirst().bounds().y()).isGreaterThan(cell(3).bottom());
         assertThat(offsets(Sign.READ)).containsExactly(0L, 1L, 2L);
+    }
+
+    @Test
+    void flagAtTheEndOfALowRowAlsoStandsForThePosition() {
+        script.grow("orders", 0, 2);
+        records.reads("kitchen", "cook", 12);
+        script.commit("kitchen", ORDERS, 12);
+        script.producer("shop", "orders", Map.of());
+        height = 180;
+
+        assertThat(texts(Sign.COMMITTED)).containsExactly("committed 12");
+        assertThat(offsets(Sign.POSITION)).containsExactly(12L);
+        assertThat(signs(Sign.POSITION).getFirst().bounds())
+                .isEqualTo(signs(Sign.COMMITTED).getFirst().bounds());
     }
 
     @Test
