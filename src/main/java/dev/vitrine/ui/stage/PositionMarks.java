@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.ui.draw.SignMeaning;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -9,6 +7,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.MarkNames;
 import dev.vitrine.ui.log.OffsetWindow;
