@@ -6,11 +6,11 @@ import dev.vitrine.ui.theme.Tint;
 
 /// Draws the places after the end of a log, where its next records go.
 public record EmptyPlaces(LogRow row, LogTrack track) {
-    private static final double STRENGTH = 0.7;
+    private static final double EDGE = 1.5;
 
     /// @param to one past the last place
     public void draw(long to) {
-        Tint edge = Tint.mix(Ink.FAINT, STRENGTH, track.on());
+        Tint edge = Tint.of(Ink.FAINT);
         for (long at = Math.max(track.window().from(), row.end()); at < to; at++) {
             track.drawing()
                     .add(
@@ -18,8 +18,7 @@ public record EmptyPlaces(LogRow row, LogTrack track) {
                                     track.cell(at),
                                     NamedCells.RADIUS,
                                     null,
-                                    edge,
-                                    1,
+                                    edge, EDGE,
                                     Shape.Dash.DOTTED));
         }
     }

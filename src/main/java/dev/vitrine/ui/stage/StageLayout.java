@@ -373,9 +373,11 @@ public final class StageLayout implements DrawingSource {
         for (ReaderRoom room : ReaderRoom.values()) {
             content.setReaderRoom(room);
             StageGeometry geometry = withRecords(content, input);
+            // Segments matter more than a spare line.
+            double caption = room == ReaderRoom.ROOMY ? RecordMeasures.caption(content) : 0;
             if (hasRoom(geometry, input.height(), load(content))
                     && geometry.cards().getFirst().width() >= width
-                    && geometry.pitch() - RecordMeasures.around(content) >= room.cellMin()) {
+                    && geometry.pitch() - RecordMeasures.around(content) - caption >= room.cellMin()) {
                 return;
             }
         }

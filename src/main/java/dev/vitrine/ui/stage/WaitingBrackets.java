@@ -31,7 +31,9 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
         if (options.explains(Term.COMMITTED_OFFSET)) {
             onlyCommitted(position);
         }
-        if (options.explains(Term.LAG)) {
+        // Records wait for a closed group also in a lesson that has no word for it yet.
+        boolean isAway = options.explains(Term.COMMITTED_OFFSET) && !readings.reader().hasOwner();
+        if (options.explains(Term.LAG) || isAway) {
             waiting(position);
         }
     }
