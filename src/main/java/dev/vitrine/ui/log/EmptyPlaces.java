@@ -18,7 +18,8 @@ public record EmptyPlaces(LogRow row, LogTrack track) {
                                     track.cell(at),
                                     NamedCells.RADIUS,
                                     null,
-                                    edge, EDGE,
+                                    edge,
+                                    EDGE,
                                     Shape.Dash.DOTTED));
         }
     }

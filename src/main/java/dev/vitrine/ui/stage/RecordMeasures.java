@@ -68,6 +68,9 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
     /// width.
     private static final List<Integer> PLACES = List.of(8, 11, 13, 16, 19);
 
+    /// From this pitch on short names fit, so cells may get a little narrower for a free place.
+    private static final double NAMES_FIT = 30;
+
     /// The places after the last record for words about replicas.
     private static final int FREE_FOR_WORDS = 3;
 
@@ -104,7 +107,10 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
         double title = title(content);
         double highest = CELL_MAX;
         if (geometry.grows()) {
-            pitch = Math.max(pitch, widePitch(content, width));
+            double wide = widePitch(content, width);
+            boolean keepsFreePlace =
+                    content.brokers().size() == 1 && wide >= Math.max(NAMES_FIT, pitch - GAP);
+            pitch = keepsFreePlace ? wide : Math.max(pitch, wide);
             highest = StageGeometry.clamp(Math.floor(pitch * SLIMMEST), CELL_MAX, LARGE_MAX);
             if (title > 0 && room >= LARGE_TITLE_FROM) {
                 room -= LARGE_TITLE - title;

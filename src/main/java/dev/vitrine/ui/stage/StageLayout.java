@@ -377,7 +377,8 @@ public final class StageLayout implements DrawingSource {
             double caption = room == ReaderRoom.ROOMY ? RecordMeasures.caption(content) : 0;
             if (hasRoom(geometry, input.height(), load(content))
                     && geometry.cards().getFirst().width() >= width
-                    && geometry.pitch() - RecordMeasures.around(content) - caption >= room.cellMin()) {
+                    && geometry.pitch() - RecordMeasures.around(content) - caption
+                            >= room.cellMin()) {
                 return;
             }
         }
