@@ -67,7 +67,12 @@ record ClientCard(
     }
 
     private static double air(ClientDetail detail) {
-        return detail == ClientDetail.ROW ? 0 : detail == ClientDetail.LOW ? LOW_AIR : AIR;
+        return switch (detail) {
+            case ROW -> 0;
+            case BARE -> 1;
+            case LOW -> LOW_AIR;
+            case FULL, SHORT, NAME, COUNT, BRIEF -> AIR;
+        };
     }
 
     @Override
@@ -130,8 +135,9 @@ record ClientCard(
         TextStyle asideStyle = isRow() ? TextStyle.SMALL : TextStyle.BODY;
         double y = line.centreY();
         double nameWidth = drawing.width(name(), style);
-        // A row has no edge for a badge, so its name gives way.
-        double width = CardBadge.drawAll(drawing, badges, line, isRow() ? 0 : nameWidth, ground);
+        // Without an edge for a badge, the name gives way.
+        boolean hasEdge = air(detail) == AIR;
+        double width = CardBadge.drawAll(drawing, badges, line, hasEdge ? nameWidth : 0, ground);
         Ink ink = client.isHere() ? Ink.TEXT : Ink.MUTED;
         drawing.label(line.x(), y, drawing.fit(name(), width, style), style, ink, ground);
         for (String aside : asides) {

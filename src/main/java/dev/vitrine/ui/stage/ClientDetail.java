@@ -12,6 +12,8 @@ enum ClientDetail {
     NAME,
     /// The same on a lower card.
     LOW,
+    /// The cards are as low as their names, and a group has no line below its name.
+    BARE,
     /// A member of a group is a low row, with the number of its partitions and its lag.
     ROW,
     /// A group counts its members.
@@ -24,7 +26,7 @@ enum ClientDetail {
     static List<ClientDetail> allowedBy(StageOptions options) {
         return options.showsInternals()
                 ? List.of(FULL, SHORT, ROW, COUNT, BRIEF)
-                : List.of(FULL, SHORT, NAME, LOW);
+                : List.of(FULL, SHORT, NAME, LOW, BARE);
     }
 
     /// Whether the members of a group have no cards.
@@ -34,6 +36,6 @@ enum ClientDetail {
 
     /// The detail of a card that is in no frame.
     ClientDetail alone() {
-        return compareTo(LOW) > 0 ? NAME : this;
+        return compareTo(BARE) > 0 ? NAME : this;
     }
 }

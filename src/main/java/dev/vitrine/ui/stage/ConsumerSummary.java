@@ -137,7 +137,9 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
     /// The newest records that it received, as lines.
     List<CardPart> received(ReceivedRecords source, int recordsMax) {
         Consumed consumed = consumed();
-        if (consumed == null || recordsMax == 0 || isOneOfMany()) {
+        boolean hasTopic =
+                consumer.topics().stream().anyMatch(each -> content.snapshot().topic(each) != null);
+        if (consumed == null || recordsMax == 0 || !hasTopic || isOneOfMany()) {
             return List.of();
         }
         List<CardPart> lines = new ArrayList<>();

@@ -38,6 +38,7 @@ record GroupFrame(
 
     private static final double NAME_Y = 15;
     private static final double CARD_GAP = 7;
+    private static final double BARE_GAP = 2;
     private static final double FORMER_GAP = 10;
 
     /// The width for the lines of a frame.
@@ -71,7 +72,10 @@ record GroupFrame(
     }
 
     private double gap() {
-        return cards.isEmpty() || cards.getFirst().isRow() ? 0 : CARD_GAP;
+        if (cards.isEmpty() || cards.getFirst().isRow()) {
+            return 0;
+        }
+        return cards.getFirst().detail() == ClientDetail.BARE ? BARE_GAP : CARD_GAP;
     }
 
     @Override

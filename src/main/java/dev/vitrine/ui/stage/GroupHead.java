@@ -73,7 +73,7 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
         if (group == null || !options().showsInternals()) {
             boolean hasLine = options().explains(Term.GENERATION) || options().explains(Term.LAG);
             List<CardPart> lines = new ArrayList<>();
-            if (hasLine) {
+            if (hasLine && detail != ClientDetail.BARE) {
                 lines.add(CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
             }
             lines.addAll(nobodyReads(drawing, width));

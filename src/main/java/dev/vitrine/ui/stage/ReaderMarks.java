@@ -176,10 +176,13 @@ final class ReaderMarks {
     }
 
     private @Nullable ClientView owner(GroupView group, Lag lag) {
+        if (Membership.unowned(group).contains(lag.id())) {
+            return null;
+        }
         for (MemberView member : group.members()) {
             if (member.memberId().equals(lag.memberId())) {
                 return content.snapshot().clients().stream()
-                        .filter(client -> client.name().equals(member.clientId()))
+                        .filter(client -> client.name().equals(Membership.clientOf(group, member)))
                         .filter(ClientView::isHere)
                         .findFirst()
                         .orElse(null);
