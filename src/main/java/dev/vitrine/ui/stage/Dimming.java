@@ -1,11 +1,14 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -72,8 +75,23 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
                     .filter(Pulsing::isOfTurn)
                     .map(DrawnElement::bounds)
                     .forEach(bright::add);
+            elements.stream().flatMap(each -> betweenCards(each, geometry)).forEach(bright::add);
         }
         return new Dimming(bright, grounds);
+    }
+
+    /// The signs between the cards reach into them. If they were dimmed, a bright card would cover
+    /// a part of their words.
+    private static Stream<Box> betweenCards(DrawnElement element, StageGeometry geometry) {
+        Sign sign = element.value() instanceof SignMeaning meaning ? meaning.sign() : null;
+        Box box = element.bounds();
+        if (sign == null || geometry.cards().stream().anyMatch(card -> card.contains(box))) {
+            return Stream.empty();
+        }
+        if (sign == Sign.ISR) {
+            return Stream.of(new Box(box.x(), box.y(), box.width(), DrawingBuilder.PILL_HEIGHT));
+        }
+        return sign == Sign.COPY_LINE || sign == Sign.BARRIER ? Stream.of(box) : Stream.empty();
     }
 
     /// @param layers from bottom to top
