@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.fault.Links;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
@@ -140,15 +142,10 @@ record HeldFrames(
         if (!options.isLesson() || !traffic.paused() || !frame.isHeld()) {
             return true;
         }
+        Links holds = options.holds();
         return Stream.of(frame, traffic.first(frame))
                 .filter(Objects::nonNull)
-                .anyMatch(each ->
-                        options.holds()
-                                .isHeld(
-                                        each.apiKey(),
-                                        each.asker(),
-                                        each.asked(),
-                                        each.toController()));
+                .anyMatch(it -> holds.isHeld(it.apiKey(), it.asker(), it.asked(), it.toController()));
     }
 
     /// A single drawing.

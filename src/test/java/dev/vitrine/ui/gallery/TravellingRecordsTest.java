@@ -1,0 +1,105 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.stage.RecordFlow;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.ui.view.logs.StageRecords;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// In a lesson a record travels as a cell with its name, and an answer as a word.
+final class TravellingRecordsTest {
+    private static final long SECOND_NANOS = 1_000_000_000;
+
+    private final ClusterScript script = new ClusterScript();
+    private final StageLayout stage = new StageLayout();
+
+    @Test
+    void recordHasItsNameBeforeTheLogShowsIt() {
+        script.nodes(2);
+        script.topic("orders", List.of(List.of(1, 2)));
+        script.producer("shop", "orders", Map.of("acks", "all"));
+        script.connect("shop", 1, "java");
+        script.grow("orders", 0, 2);
+        script.produced("shop", 2, 2, 0, 0);
+        Snapshot before = script.snapshot();
+        script.ask("shop", 1, "Produce", "orders-0");
+        script.grow("orders", 0, 1);
+        script.answer("shop", 1, "Produce", "NONE");
+        script.produced("shop", 3, 3, 0, 0);
+        Snapshot after = script.snapshot();
+        AtomicLong nanos = new AtomicLong();
+        stage.setContents(
+                new StageRecords(
+                        new CannedLogs(after, 0, Set.of(), -1),
+                        () -> nanos.addAndGet(SECOND_NANOS)));
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        draw(before, 0);
+        draw(after, 100);
+
+        long half = 100 + RecordFlow.TRAVEL_MS / 2;
+        Drawing sent = draw(after, half);
+        Drawing copied = draw(after, half + RecordFlow.TRAVEL_MS);
+        Drawing answered = draw(after, half + 2 * RecordFlow.TRAVEL_MS);
+
+        assertThat(cell(sent)).isNull();
+        String name = Objects.requireNonNull(cell(copied)).text();
+        assertThat(name).isNotEmpty();
+        assertThat(texts(sent, "way-SEND-orders-0-3@1")).containsExactly(name);
+        assertThat(texts(copied, "way-COPY-orders-0-3@2")).contains(name);
+        assertThat(texts(answered, "way-ANSWER-orders-0--1@1")).containsExactly("stored");
+        assertThat(answered.element("answer-shop")).isNull();
+        assertThat(draw(after, 10_000).element("answer-shop")).isNotNull();
+    }
+
+    /// The new record in the leader's log.
+    private static @Nullable DrawnElement cell(Drawing drawing) {
+        return drawing.element("cell-orders-0@1-2");
+    }
+
+    private static List<String> texts(Drawing drawing, String id) {
+        Box box = Objects.requireNonNull(drawing.element(id), id).bounds();
+        return drawing.labels().stream()
+                .filter(label -> box.contains(label.box()))
+                .map(Shape.Label::text)
+                .toList();
+    }
+
+    private Drawing draw(Snapshot snapshot, long frameMs) {
+        DrawingInput input =
+                new DrawingInput(
+                        snapshot,
+                        snapshot.atMs(),
+                        1_150,
+                        440,
+                        DrawingView.TRAVEL_MS,
+                        null,
+                        RecordHighlight.NONE,
+                        List.of(),
+                        Theme.LIGHT.palette(),
+                        frameMs);
+        return Fx.on(() -> stage.draw(input, new FontMeasure()));
+    }
+}
