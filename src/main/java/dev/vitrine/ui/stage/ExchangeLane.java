@@ -49,6 +49,7 @@ final class ExchangeLane {
     private final int hue;
     private final double left;
     private final double right;
+    private final Box card;
     private final @Nullable RecordStrip cells;
     private final WrappedPill again;
     private final WrappedPill answer;
@@ -56,15 +57,18 @@ final class ExchangeLane {
 
     /// @param left the edge of the producers' cards
     /// @param right the edge of the brokers' cards
+    /// @param card that of its broker
     ExchangeLane(
             DrawingBuilder measure,
             StageContent content,
             Exchange exchange,
             double left,
-            double right) {
+            double right,
+            Box card) {
         this.exchange = exchange;
         this.hue = exchange.partitions().stream().mapToInt(content::hue).findFirst().orElse(0);
         this.left = left;
+        this.card = card;
         this.right = right - END_BEND;
         double room = this.right - left - AIR;
         Delivery delivery = exchange.producer().delivery();
@@ -164,7 +168,7 @@ final class ExchangeLane {
             Box box = answer.at(answerX(), top);
             Tint tint = Tint.of(answerInk());
             if (kind != Kind.WAITING) {
-                LineMarks.arrow(drawing, right + END_BEND, box.x() - TIP + 2, box.centreY(), tint);
+                arrow(drawing, box.x() - TIP + 2, box.centreY(), tint);
             }
             answer.draw(drawing, box, answerInk(), kind != Kind.WAITING);
             sign(drawing, Sign.ANSWER, answer, box, answerInk());
@@ -197,7 +201,7 @@ final class ExchangeLane {
         double x = answer.isShown() ? answerX() : centre() + TIP / 2;
         Box bar = LineMarks.barAt(x - TIP, y, ANSWER_BAR);
         Tint tint = Tint.of(answer.isShown() ? answerInk() : Ink.FAINT);
-        LineMarks.arrow(drawing, right + END_BEND, bar.right() + 2, y, tint);
+        arrow(drawing, bar.right() + 2, y, tint);
         LineMarks.bar(drawing, bar);
         if (!answer.isShown()) {
             return bar;
@@ -205,6 +209,12 @@ final class ExchangeLane {
         Box box = answer.at(x, y - answer.height() / 2);
         answer.draw(drawing, box, answerInk(), false);
         return bar.union(box);
+    }
+
+    /// An answer begins at its broker's card. Beside another card it has only a short arrow.
+    private void arrow(DrawingBuilder drawing, double toX, double y, Tint tint) {
+        boolean isBeside = card.contains(right + END_BEND + 1, y);
+        LineMarks.arrow(drawing, isBeside ? card.x() : toX + 2 * TIP, toX, y, tint);
     }
 
     private double answerX() {

@@ -38,7 +38,8 @@ final class ExchangeLanes {
                 boolean isBehindOthers =
                         geometry.cards().stream().anyMatch(other -> other.right() < card.x());
                 double y = isBehindOthers ? geometry.besideRow(card, true) : endY(each, brokers);
-                lanes.add(new Placed(new ExchangeLane(measure, content, each, left, right), y));
+                lanes.add(
+                        new Placed(new ExchangeLane(measure, content, each, left, right, card), y));
             }
         }
         double bottom = geometry.legend().y();

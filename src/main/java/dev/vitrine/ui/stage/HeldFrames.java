@@ -1,10 +1,9 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.fault.Links;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.Links;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.FrameTraffic.Swallowed;
@@ -145,7 +144,8 @@ record HeldFrames(
         Links holds = options.holds();
         return Stream.of(frame, traffic.first(frame))
                 .filter(Objects::nonNull)
-                .anyMatch(it -> holds.isHeld(it.apiKey(), it.asker(), it.asked(), it.toController()));
+                .anyMatch(
+                        it -> holds.isHeld(it.apiKey(), it.asker(), it.asked(), it.toController()));
     }
 
     /// A single drawing.
