@@ -8,8 +8,12 @@ public record RecordedRun(Recording recording) implements Run {
     ///
     /// @param ms in the engine's time
     public RecordedMoment at(long ms) {
-        return new RecordedMoment(
-                this, ms, recording.at(recording.momentAt(ms)), recording.ledgerAt(ms));
+        return at(ms, recording.momentAt(ms));
+    }
+
+    /// The same, after exactly this number of events.
+    public RecordedMoment at(long ms, long events) {
+        return new RecordedMoment(this, ms, recording.at(events), recording.ledgerAt(ms));
     }
 
     @Override

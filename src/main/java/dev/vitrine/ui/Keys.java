@@ -129,6 +129,8 @@ final class Keys {
 
         void goBackInLesson();
 
+        void showStepAgain();
+
         /// Shows the lesson to a class, on the full screen.
         void lecture();
 
@@ -217,6 +219,7 @@ final class Keys {
                 yield !types && !presses && done(lesson::goOnInLesson);
             }
             case BACK_SPACE -> !isTyping(owner) && done(lesson::goBackInLesson);
+            case R -> !isTyping(owner) && done(lesson::showStepAgain);
             case F1 -> done(window::toggleSheet);
             case ESCAPE -> window.closeSheet();
             default -> !isTyping(owner) && isDigit(event) && lesson.answer(digit(event));

@@ -36,6 +36,11 @@ record LectureRoom(
     }
 
     @Override
+    public void showAgain() {
+        lessons.review().showAgain();
+    }
+
+    @Override
     public void vote(int digit) {
         layout.view().vote(digit);
     }

@@ -62,4 +62,9 @@ record LessonKeyActions(
     public void goBackInLesson() {
         lessons.goBack();
     }
+
+    @Override
+    public void showStepAgain() {
+        lessons.review().showAgain();
+    }
 }

@@ -43,6 +43,16 @@ record LessonViewActions(
     }
 
     @Override
+    public void showAgain() {
+        lessons.review().showAgain();
+    }
+
+    @Override
+    public void showMoment(double share) {
+        lessons.review().showMoment(share);
+    }
+
+    @Override
     public void startNext() {
         lessons.startNext();
     }

@@ -33,7 +33,11 @@ class KeysTest {
 
     @Test
     void sheetHasEveryKeyThatDoesSomethingAndNoOther() {
-        Set<String> works = Fx.on(KeysTest::keysThatDoSomething);
+        Set<String> works = Fx.on(() -> keysThatDoSomething(false));
+        Set<String> inLesson = Fx.on(() -> keysThatDoSomething(true));
+        assertThat(inLesson).contains("Backspace", "R");
+        // There the keys mean the same with Shift.
+        inLesson.stream().filter(key -> !key.startsWith("Shift ")).forEach(works::add);
         // It begins a lecture, whose keys are listed below the others.
         assertThat(works.remove("F5")).isTrue();
         Set<String> listed = Fx.on(KeysTest::keysOfTheSheet);
@@ -78,7 +82,7 @@ class KeysTest {
         return keys;
     }
 
-    private static Set<String> keysThatDoSomething() {
+    private static Set<String> keysThatDoSomething(boolean inLesson) {
         List<String> done = new ArrayList<>();
         Object actions =
                 Proxy.newProxyInstance(
@@ -90,7 +94,7 @@ class KeysTest {
                         },
                         (proxy, method, arguments) -> {
                             if (method.getName().startsWith("is")) {
-                                return false;
+                                return inLesson && method.getName().equals("isLessonShown");
                             }
                             done.add(method.getName());
                             return method.getReturnType() == boolean.class ? false : null;

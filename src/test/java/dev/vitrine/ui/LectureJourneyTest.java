@@ -7,6 +7,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.run.Session;
 
 import javafx.geometry.Rectangle2D;
 import javafx.scene.control.Label;
@@ -154,11 +155,19 @@ final class LectureJourneyTest {
     }
 
     private void goesTwoStepsBack() {
+        Session session = open.session();
         open.robot.type(KeyCode.PAGE_UP, KeyCode.PAGE_UP);
         Await.until("the second step", () -> isAt(1, 2));
         assertThat(Fx.on(() -> lesson.termsProperty().get()))
                 .as("labels of the first step")
                 .contains(Term.TOPIC);
+        open.robot.type(KeyCode.R);
+        Await.until("the replay", () -> lesson.review().shareProperty().get() < 1);
+        open.robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
+        Await.until("the votes again", () -> isAt(2, 1) && votes(2).equals("2"));
+        assertThat(open.session()).isSameAs(session);
+        open.robot.type(KeyCode.PAGE_UP, KeyCode.PAGE_UP);
+        Await.until("the second step again", () -> isAt(1, 2));
     }
 
     private void freezesTheCluster() {

@@ -141,7 +141,7 @@ final class LessonFitsTest {
                 });
         assertThat(buttons)
                 .extracting(Node::getId)
-                .contains("to-lessons", "one-step-back", "present", "explore");
+                .contains("to-lessons", "present", "explore");
         assertThat(buttons)
                 .allSatisfy(button ->
                         assertThat(button.localToScene(button.getBoundsInLocal()).getMaxX())
@@ -207,10 +207,33 @@ final class LessonFitsTest {
                 model.turnProperty().set(null);
                 model.explanationProperty().set(step.explanation());
                 model.promptProperty().set(Prompt.CONTINUE);
+                showReview(true);
                 find(where, width, height, found);
+                showReview(false);
             }
         }
+        findLastPage(lesson, width, height, found);
         return found;
+    }
+
+    /// All controls of an earlier step.
+    private static void showReview(boolean shown) {
+        window.lesson().review().replayableProperty().set(shown);
+        window.lesson().review().earlierProperty().set(shown);
+    }
+
+    /// Its bottom line. The lesson's own title stands for that of the next one.
+    private static void findLastPage(
+            Lesson lesson, double width, double height, List<String> found) {
+        LessonModel model = window.lesson();
+        model.finish();
+        model.nextProperty().set(lesson.title());
+        model.review().replayableProperty().set(true);
+        CannedWindow.settle(window);
+        Node line = window.layout().view().lookup("#start-again").getParent();
+        assertThat(line.lookup("#show-again").isVisible()).isTrue();
+        find(line, lesson.id() + " at its end: ", width, height, found);
+        showReview(false);
     }
 
     /// Of a challenge, the goal, the buttons and the settings must be in the window. Long results

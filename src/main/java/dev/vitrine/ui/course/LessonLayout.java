@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -55,6 +56,12 @@ import java.util.stream.Stream;
 public final class LessonLayout {
     /// The view of one group. If a step names several, they are compared instead.
     private static final String GROUPS = "groups";
+
+    /// What a step points at, with the selections that earlier steps have left.
+    record Look(
+            ViewDirective.@Nullable Resolved directive,
+            @Nullable Subject onStage,
+            @Nullable Subject inPicture) {}
 
     private final LessonModel model;
     private final Node explore;
@@ -75,6 +82,10 @@ public final class LessonLayout {
 
     /// What the field `look` of the step names.
     private List<Subject> looked = List.of();
+
+    private ViewDirective.@Nullable Resolved followed;
+    private LongConsumer onFrame = atMs -> {};
+    private boolean isPast;
 
     /// The faults that held frames when the time last stood still.
     private Links holds = Links.CLEAR;
@@ -221,8 +232,27 @@ public final class LessonLayout {
             stoodMs += pulseMs - frozenAtMs;
         }
         if (pacing != null) {
-            pacing.setFrozen(now);
+            pacing.setFrozen(now || isPast);
         }
+    }
+
+    /// @param past whether the stage shows the recording. Then the cluster stands still, and the
+    ///   buttons on the stage do nothing
+    void setPast(boolean past) {
+        isPast = past;
+        cause.forget();
+        if (pacing != null) {
+            pacing.setFrozen(past || frozen.get());
+        }
+    }
+
+    boolean isPast() {
+        return isPast;
+    }
+
+    /// @param action gets the picture's time before each frame of the lesson view
+    void setOnFrame(LongConsumer action) {
+        onFrame = action;
     }
 
     private void change(boolean now) {
@@ -279,6 +309,7 @@ public final class LessonLayout {
 
     /// Shows what a step points at.
     public void follow(ViewDirective.Resolved directive) {
+        followed = directive;
         List<Subject> things = new ArrayList<>(directive.highlighted());
         if (directive.selected() != null) {
             things.add(directive.selected());
@@ -296,6 +327,18 @@ public final class LessonLayout {
         looked = compares && directive.selected() != null ? List.of(directive.selected()) : things;
         stage.pointOut(pointedOut());
         view.showPicture(compares ? comparison : pictures.get(directive.tab()), compares);
+    }
+
+    Look look() {
+        return new Look(followed, stage.selectionProperty().get(), view.selectedInPicture());
+    }
+
+    void show(Look look) {
+        if (look.directive() != null) {
+            follow(look.directive());
+        }
+        stage.selectionProperty().set(look.onStage());
+        view.selectInPicture(look.inPicture());
     }
 
     /// What the step looks at or refers to. The stage does not fold these away.
@@ -326,7 +369,9 @@ public final class LessonLayout {
             stage.show(next, atMs);
             lights.update();
             view.show(next, atMs);
-            cause.take(next, model.termsProperty().get(), frameMs);
+            if (!isPast) {
+                cause.take(next, model.termsProperty().get(), frameMs);
+            }
         }
     }
 
@@ -369,6 +414,7 @@ public final class LessonLayout {
         pulseMs = atMs;
         frameMs = (frozen.get() ? frozenAtMs : atMs) - stoodMs;
         if (isShown()) {
+            onFrame.accept(frameMs);
             ShortCause.Sentence said = cause.shown(frameMs);
             // The sentence would cover the buttons.
             view.showCause(said == null || layout.hasButtonsBelow() ? "" : say(said.text()));
@@ -392,12 +438,22 @@ public final class LessonLayout {
     /// Plays at half speed: the cluster and the picture.
     public void setHalfSpeed(boolean chosen) {
         flow().setSlowdown(chosen ? 2 : 1);
-        current.command(now -> now.cluster().clock().setSlowdown(chosen ? 2 : 1));
+        if (pacing != null) {
+            pacing.setSlowdown(chosen ? 2 : 1);
+        }
+    }
+
+    /// How many real seconds a second of the cluster takes.
+    int slowdown() {
+        return pacing == null ? 1 : pacing.slowdown();
     }
 
     // ---- what the student does on the stage ----------------------------------------------------
 
     private void act(DrawingAction action) {
+        if (isPast) {
+            return;
+        }
         frozen.set(false);
         LessonPacing time = pacing;
         if (time != null) {

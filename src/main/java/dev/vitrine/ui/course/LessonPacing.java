@@ -139,6 +139,14 @@ final class LessonPacing implements Pacing {
         pauseOrResume(true);
     }
 
+    void setSlowdown(int times) {
+        clock.setSlowdown(times);
+    }
+
+    int slowdown() {
+        return clock.slowdown();
+    }
+
     /// @param shown whether the lesson view is shown
     synchronized void setShown(boolean shown) {
         isShown = shown;

@@ -376,11 +376,16 @@ public final class Lessons {
         }
     }
 
-    /// Goes one step back, from the end to the last step. While earlier steps are still replayed,
-    /// it goes one step further back.
+    /// Shows finished steps again.
+    public StepReview review() {
+        return sessions.review();
+    }
+
+    /// Goes one step back, from the end to the last step. If the recording does not have that step,
+    /// the lesson is played again up to there; during that it goes one step further back.
     public void goBack() {
         Lesson lesson = played;
-        if (lesson != null) {
+        if (lesson != null && !review().goBack()) {
             StepPosition previous = position(lesson).previous(lesson);
             goTo(previous.chapter(), previous.step());
         }

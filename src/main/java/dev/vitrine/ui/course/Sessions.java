@@ -73,6 +73,7 @@ public final class Sessions {
     private @Nullable ChallengePlay challenge;
 
     private @Nullable LessonLayout lessonLayout;
+    private @Nullable StepReview review;
 
     /// Null while no cluster runs, and for one whose data is kept.
     private @Nullable OwnChanges changes;
@@ -104,6 +105,7 @@ public final class Sessions {
     /// @param lessonLayout shows lessons
     public void setLessonLayout(LessonLayout lessonLayout) {
         this.lessonLayout = lessonLayout;
+        review = new StepReview(lessonModel, view, lessonLayout);
         lessonLayout
                 .shownProperty()
                 .subscribe(isShown -> {
@@ -111,6 +113,10 @@ public final class Sessions {
                         changes.setExploring(!isShown);
                     }
                 });
+    }
+
+    StepReview review() {
+        return Objects.requireNonNull(review);
     }
 
     /// @param question asks the user, and runs its argument if the user agrees
@@ -265,7 +271,7 @@ public final class Sessions {
                                     lesson,
                                     lessonModel,
                                     view.model()::snapshot,
-                                    Platform::runLater,
+                                    change -> Platform.runLater(() -> review().inPresent(change)),
                                     directive -> {
                                         focus.follow(directive);
                                         shows.follow(directive);
@@ -435,6 +441,7 @@ public final class Sessions {
             play = null;
             challenge = null;
             focus.reset();
+            review().forget();
         }
         return sessionSwitch.next();
     }
@@ -469,7 +476,7 @@ public final class Sessions {
     // ---- the person ----------------------------------------------------------------------------
 
     void continueLesson() {
-        if (play != null) {
+        if (play != null && !review().goForward()) {
             play.continueLesson();
         }
     }

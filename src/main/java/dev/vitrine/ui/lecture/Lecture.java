@@ -33,6 +33,9 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
         void goBack();
 
+        /// Replays the shown step.
+        void showAgain();
+
         /// A vote for the n-th answer, or a digit of a number.
         void vote(int digit);
 
@@ -159,6 +162,14 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         if (!lightsUp()) {
             room.frozenProperty().set(false);
             room.goBack();
+        }
+    }
+
+    @Override
+    public void showAgain() {
+        if (!lightsUp()) {
+            room.frozenProperty().set(false);
+            room.showAgain();
         }
     }
 

@@ -21,6 +21,8 @@ public final class LectureKeys {
 
         void goBack();
 
+        void showAgain();
+
         void toggleDark();
 
         void toggleFreeze();
@@ -50,6 +52,7 @@ public final class LectureKeys {
                     new Row("F5", english("full screen, from here")),
                     new Row(english("Page Down  →  Space  Enter"), english("go on")),
                     new Row(english("Page Up  ←"), english("one step back")),
+                    new Row("R", english("show the step again")),
                     new Row("1 … 9", english("one more vote for this answer")),
                     new Row(english("Backspace"), english("take back the last vote")),
                     new Row("P", english("freeze the cluster for a question")),
@@ -110,6 +113,7 @@ public final class LectureKeys {
             case RIGHT, SPACE, ENTER -> done(actions::goOn);
             case LEFT -> done(actions::goBack);
             case BACK_SPACE -> done(actions::takeBackVote);
+            case R -> done(actions::showAgain);
             case B -> done(actions::toggleDark);
             case P -> done(actions::toggleFreeze);
             case X -> done(actions::swapScreens);

@@ -33,6 +33,8 @@ final class EndingPage extends VBox {
     private final LessonView.Actions actions;
     private final boolean isNarrow;
 
+    private final ReviewControls review;
+
     /// Starts the next lesson.
     final Button next = PanelParts.button("");
 
@@ -48,7 +50,9 @@ final class EndingPage extends VBox {
         this.glossary = glossary;
         this.actions = actions;
         this.isNarrow = isNarrow;
+        review = new ReviewControls(model, actions, this);
         next.setId("start-next");
+        next.setWrapText(true);
         next.getStyleClass().add(LessonStyles.MAIN);
         next.setOnAction(event -> actions.startNext());
         setId("ending");
@@ -159,11 +163,13 @@ final class EndingPage extends VBox {
         HBox.setHgrow(gap, Priority.ALWAYS);
         Button again = new Button(say("Start again"));
         again.setId("start-again");
+        again.setMinWidth(USE_PREF_SIZE);
         again.setOnAction(event -> {
             model.forgetVotes();
             actions.goTo(1, 1);
         });
-        HBox row = new HBox(12, gap, again);
+        HBox row = new HBox(12, review, gap, again);
+        row.setMinHeight(USE_PREF_SIZE);
         row.setAlignment(Pos.CENTER_RIGHT);
         if (next.isVisible()) {
             row.getChildren().add(next);

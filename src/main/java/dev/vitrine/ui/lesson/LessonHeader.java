@@ -31,7 +31,6 @@ final class LessonHeader extends HBox {
     private final Button lessons = new Button();
     private final Label title = new Label();
     private final StepBars progress;
-    private final Button back = new Button();
     private final ToggleButton halfSpeed = new ToggleButton();
     private final ToggleButton checks = new ToggleButton();
     private final ToggleButton words = new ToggleButton();
@@ -51,8 +50,6 @@ final class LessonHeader extends HBox {
         HBox.setHgrow(gap, Priority.ALWAYS);
         lessons.setId("to-lessons");
         lessons.setOnAction(event -> actions.showLessons());
-        back.setId("one-step-back");
-        back.setOnAction(event -> actions.goBack());
         halfSpeed.setId("half-speed");
         halfSpeed.setOnAction(event -> actions.setHalfSpeed(halfSpeed.isSelected()));
         checks.setId("show-checks");
@@ -67,7 +64,7 @@ final class LessonHeader extends HBox {
         explore.setOnAction(event -> actions.explore());
         getChildren()
                 .addAll(
-                        lessons, title, progress, gap, hint, startOver, back, halfSpeed, checks,
+                        lessons, title, progress, gap, hint, startOver, halfSpeed, checks,
                         words, present, explore, look);
         for (Node each : getChildren()) {
             boolean shrinks = each.equals(title) || each.equals(gap) || each.equals(progress);
@@ -105,14 +102,12 @@ final class LessonHeader extends HBox {
 
     private void arrange() {
         Welcome welcome = model.welcomeProperty().get();
-        boolean runs = model.phaseProperty().get() == Phase.RUNNING && welcome == null;
         lessons.setText(
                 welcome == null ? "‹ " + say("Lessons") : say("All %d lessons", welcome.lessons()));
         // The list is read while the window opens.
         lessons.setVisible(welcome == null || welcome.lessons() > 0);
         title.setText(model.titleProperty().get());
         title.setTooltip(new Tooltip(title.getText()));
-        back.setText(say("Back"));
         halfSpeed.setText(say("½ speed"));
         checks.setText(say("Checks"));
         words.setText(say("Words"));
@@ -130,7 +125,6 @@ final class LessonHeader extends HBox {
         startOver.setText(say("Start over"));
         show(hint, hints > 0);
         show(startOver, challenge != null);
-        show(back, runs && challenge == null);
         show(
                 checks,
                 model.phaseProperty().get() != Phase.IDLE && welcome == null && challenge == null);

@@ -62,7 +62,7 @@ public final class LessonSidebar extends VBox {
         this.model = model;
         this.lessons = lessons;
         this.isShown = isShown;
-        strip = new LessonStrip(model, glossary, actions::press, true);
+        strip = new LessonStrip(model, glossary, actions, true);
         ending = new EndingPage(model, glossary, actions, true);
         checks = new ChecksBox(model);
         setId("lesson");

@@ -15,9 +15,12 @@ import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.beans.Observable;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
@@ -29,9 +32,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /// The strip below the stage: what the student reads, the question with all answers, and one
-/// button.
+/// button. Its bottom line begins with the [ReviewControls].
 final class LessonStrip extends Strip {
     private static final double LINE_GAP = 12;
+
+    /// The gap above the bottom line.
+    private static final double BOTTOM_GAP = 8;
 
     /// A valid number, and its beginnings.
     private static final String DIGITS = "-?\\d{0,9}";
@@ -40,19 +46,22 @@ final class LessonStrip extends Strip {
     private final Runnable press;
     private final boolean isNarrow;
     private final VBox text = new VBox(LINE_GAP);
+
+    /// The answers or a hint. They share the bottom line with *Back*, so the stage keeps its room.
+    private final VBox last = new VBox();
+
     private final TextField number = new TextField();
 
     /// What it shows; it is only rebuilt when this changes.
     private @Nullable List<@Nullable Object> shown;
 
     /// @param glossary opens at the terms of the texts
-    /// @param press is called when the main button is pressed
     /// @param isNarrow whether it is in the [LessonSidebar]. There the answers are in one column,
     ///   and a choice is given at once.
-    LessonStrip(LessonModel model, GlossaryPanel glossary, Runnable press, boolean isNarrow) {
+    LessonStrip(LessonModel model, GlossaryPanel glossary, LessonView.Actions actions, boolean isNarrow) {
         super("lesson-strip", model);
         this.glossary = glossary;
-        this.press = press;
+        this.press = actions::press;
         this.isNarrow = isNarrow;
         number.setId("number");
         number.textProperty()
@@ -71,7 +80,7 @@ final class LessonStrip extends Strip {
                     }
                 });
         number.setOnAction(event -> press.run());
-        fill(text, main);
+        fill(column(actions), main);
         for (Observable each :
                 List.of(
                         model.languageProperty(),
@@ -90,6 +99,22 @@ final class LessonStrip extends Strip {
             each.addListener(changed -> arrange());
         }
         arrange();
+    }
+
+    private VBox column(LessonView.Actions actions) {
+        if (isNarrow) {
+            return new VBox(LINE_GAP, text, last);
+        }
+        getStyleClass().add(LessonStyles.STEP_STRIP);
+        ReviewControls review = new ReviewControls(model, actions, this);
+        HBox bottom = new HBox(LINE_GAP * 2, review, last);
+        bottom.setAlignment(Pos.BOTTOM_LEFT);
+        bottom.setFillHeight(false);
+        review.visibleProperty().subscribe(isShown -> PanelParts.show(bottom, isShown));
+        last.getStyleClass().add(LessonStyles.BESIDE_REVIEW);
+        HBox.setHgrow(last, Priority.ALWAYS);
+        VBox.setVgrow(text, Priority.ALWAYS);
+        return new VBox(BOTTOM_GAP, text, bottom);
     }
 
     private @Nullable Long typed() {
@@ -129,6 +154,8 @@ final class LessonStrip extends Strip {
         boolean hadFocus = getScene() != null && isPart(getScene().getFocusOwner());
         Welcome welcome = model.welcomeProperty().get();
         text.getChildren().setAll(welcome == null ? parts(asked, turn) : parts(welcome, turn));
+        last.getChildren().setAll(welcome == null ? lastPart(asked, turn) : List.of());
+        PanelParts.show(last, !last.getChildren().isEmpty());
         if (isNewQuestion && asked.choices().isEmpty()) {
             number.clear();
             // Beside the panels, the user may be typing into a form.
@@ -144,7 +171,7 @@ final class LessonStrip extends Strip {
 
     private boolean isPart(@Nullable Node owner) {
         for (Node node = owner; node != null; node = node.getParent()) {
-            if (node.equals(text)) {
+            if (node.equals(text) || node.equals(last)) {
                 return true;
             }
         }
@@ -190,19 +217,27 @@ final class LessonStrip extends Strip {
         }
         if (turn != null) {
             parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
-            parts.add(
-                    line(
-                            say("Or press Space, and it is done for you."),
-                            LessonStyles.HINT,
-                            "or-space"));
         } else if (asked != null && asked.waits()) {
             parts.add(glossary.text(asked.text(), LessonStyles.QUESTION, "question-text", linked));
-            parts.add(answers(asked));
-        } else if (!model.waitsForProperty().get().isEmpty()) {
-            String wait = say("Waiting for %s …", model.waitsForProperty().get());
-            parts.add(line(wait, LessonStyles.HINT, "waits-for"));
         }
         return parts;
+    }
+
+    /// What follows the texts: how to do the turn, the answers, or what the lesson waits for.
+    private List<Node> lastPart(@Nullable ShownQuestion asked, @Nullable Turn turn) {
+        String waitsFor = model.waitsForProperty().get();
+        if (!model.missingProperty().get().isEmpty()
+                || !model.explanationProperty().get().isEmpty()) {
+            return List.of();
+        } else if (turn != null) {
+            String hint = say("Or press Space, and it is done for you.");
+            return List.of(line(hint, LessonStyles.HINT, "or-space"));
+        } else if (asked != null && asked.waits()) {
+            return List.of(answers(asked));
+        }
+        return waitsFor.isEmpty()
+                ? List.of()
+                : List.of(line(say("Waiting for %s …", waitsFor), LessonStyles.HINT, "waits-for"));
     }
 
     /// The first screen: what to do, or what came of it, and what Vitrine is.
@@ -305,7 +340,9 @@ final class LessonStrip extends Strip {
     /// All that is read, for screen readers.
     private String spoken() {
         List<String> lines = new ArrayList<>();
-        for (Node part : text.getChildren()) {
+        List<Node> parts = new ArrayList<>(text.getChildren());
+        parts.addAll(last.getChildren());
+        for (Node part : parts) {
             if (part instanceof Label line) {
                 lines.add(line.getText());
             } else if (part instanceof LinkedText words) {

@@ -7,6 +7,9 @@ public final class LessonStyles {
     static final String HEADER = "v-lesson-header";
     static final String SIDEBAR = "v-lesson-sidebar";
     static final String STRIP = "v-lesson-strip";
+    static final String STEP_STRIP = "v-step-strip";
+    static final String REVIEW = "v-review";
+    static final String BESIDE_REVIEW = "v-beside-review";
     static final String SENTENCE = "v-sentence";
     static final String QUESTION = "v-question";
     static final String HINT = "v-hint";

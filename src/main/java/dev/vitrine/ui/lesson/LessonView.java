@@ -40,9 +40,10 @@ import java.util.stream.Stream;
 /// The stage over the whole window, and one strip below it.
 ///
 /// ```text
-/// ‹ Lessons   title   ▬▬▬▬▬▬   Back   ½ speed   Checks   Explore freely
+/// ‹ Lessons   title   ▬▬▬▬▬▬   ½ speed   Checks   Explore freely
 ///                    the stage
-/// sentence, question, answers                              the button
+/// sentence, question
+/// ‹ Back   answers, or Show that again ───●                the button
 /// ```
 public final class LessonView extends BorderPane {
     /// A lower middle has no room for two pictures.
@@ -81,6 +82,12 @@ public final class LessonView extends BorderPane {
 
         /// Goes one step back.
         void goBack();
+
+        /// Replays the shown step.
+        void showAgain();
+
+        /// @param share of the shown step: 0 is its beginning, 1 its result
+        void showMoment(double share);
 
         void startNext();
 
@@ -161,7 +168,7 @@ public final class LessonView extends BorderPane {
         this.model = model;
         this.glossary = glossary;
         this.header = new LessonHeader(model, actions);
-        this.strip = new LessonStrip(model, glossary, actions::press, false);
+        this.strip = new LessonStrip(model, glossary, actions, false);
         this.ending = new EndingPage(model, glossary, actions, false);
         this.challenge = new ChallengeStrip(model, glossary, actions);
         this.stage = new ScaledDrawing(stage);
@@ -293,6 +300,10 @@ public final class LessonView extends BorderPane {
     /// What the other picture shows, as soon as the cluster has it; null for its own choice.
     public void selectInPicture(@Nullable Subject thing) {
         picture.selectionProperty().set(thing);
+    }
+
+    public @Nullable Subject selectedInPicture() {
+        return picture.selectionProperty().get();
     }
 
     /// On a low window there is room for only one picture. The student's controls are on the stage.

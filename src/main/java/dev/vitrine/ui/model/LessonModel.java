@@ -145,6 +145,7 @@ public final class LessonModel {
     private final ObjectProperty<@Nullable ShownQuestion> question =
             new SimpleObjectProperty<>(this, "question");
     private final ReferenceModel references = new ReferenceModel();
+    private final ReviewModel review = new ReviewModel();
     private final ChallengeModel challenge = new ChallengeModel();
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
@@ -250,6 +251,14 @@ public final class LessonModel {
 
     public ReferenceModel references() {
         return references;
+    }
+
+    public ReviewModel review() {
+        return review;
+    }
+
+    public boolean isAtFirstStep() {
+        return chapter.get() == 1 && step.get() == 1;
     }
 
     /// The references whose text the student reads now.

@@ -39,7 +39,7 @@ public final class KeysSheet extends VBox {
                     new Row("K", english("kill the selected broker, like a crash")),
                     new Row(english("Shift K"), english("cut its power: unflushed data is lost")),
                     new Row("S", english("stop it cleanly")),
-                    new Row("R", english("restart it with the same data")),
+                    new Row("R", english("restart it; in a lesson show the step again")),
                     new Row("F", english("pause it, or resume it")),
                     new Row("D", english("slow down its disk, or repair it")),
                     new Row("F10", english("deliver the selected held frame, or the oldest")),
@@ -56,6 +56,7 @@ public final class KeysSheet extends VBox {
                     new Row(
                             english("Space"),
                             english("press the button; in a lesson go on; or pause")),
+                    new Row(english("Backspace"), english("in a lesson go one step back")),
                     new Row(".", english("do one step while time is paused")),
                     new Row(english("Esc"), english("clear the selection")),
                     new Row(english("Shift ←  Shift →"), english("go back one second, or forward")),

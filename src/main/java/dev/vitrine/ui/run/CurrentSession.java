@@ -166,14 +166,12 @@ public final class CurrentSession {
 
     /// As [RunData#received], for the shown moment.
     public List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
-        return travel.data()
-                .map(data -> data.received(consumer, count, recordsMax))
-                .orElse(List.of());
+        return travel.received(consumer, count, recordsMax);
     }
 
     /// As [RunData#faults], for the shown moment.
     public List<Fault> faults() {
-        return travel.data().map(RunData::faults).orElse(List.of());
+        return travel.faults();
     }
 
     public LogPort logs() {

@@ -152,6 +152,13 @@ final class Pulse extends AnimationTimer {
         return snapshot;
     }
 
+    /// Records the events that have arrived since the last frame.
+    void catchUp() {
+        if (subscription != null) {
+            drain(subscription);
+        }
+    }
+
     private void drain(Subscription from) {
         from.drain(news::add);
         boolean isWhole = from.dropped() == dropped;

@@ -1,14 +1,15 @@
 package dev.vitrine.ui.run;
 
+import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.run.LiveRun;
+import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.Run;
-import dev.vitrine.run.RunData;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.WindowModel;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Shows one run, live or recorded, with its own stage, selection and time. It only reads the run.
 /// A scene can have several views. All methods are for the JavaFX thread.
@@ -124,12 +126,34 @@ public final class RunView implements AutoCloseable {
     ///
     /// @param nowMs the engine's time
     public void show(Snapshot snapshot, long nowMs) {
-        model.showFaults(travel.data().map(RunData::faults).orElse(List.of()));
+        model.showFaults(travel.faults());
         model.show(snapshot, nowMs);
         stage.show(snapshot, nowMs);
         if (listener != null) {
             listener.onSnapshot(snapshot, nowMs);
         }
+    }
+
+    /// The present point of the running run, to return to it. Empty without a live run, and when
+    /// its recording is full.
+    public Optional<RunSpan.Mark> mark() {
+        pulse.catchUp();
+        return travel.mark();
+    }
+
+    /// Shows a moment from [TimeTravel#read] at once.
+    ///
+    /// @param faults the lasting faults that were active then
+    /// @param nowMs the engine's time
+    public void showPast(RecordedMoment moment, List<Fault> faults, long nowMs) {
+        travel.showPast(moment, faults);
+        show(moment.snapshot(), nowMs);
+    }
+
+    /// Shows the present of the running run at once.
+    public void showPresent() {
+        travel.goLive();
+        show(now(), travel.mark().map(RunSpan.Mark::ms).orElse(now().atMs()));
     }
 
     private void frame(long frameMs) {

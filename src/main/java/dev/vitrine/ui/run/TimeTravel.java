@@ -1,6 +1,7 @@
 package dev.vitrine.ui.run;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.fault.Fault;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RecordedMoment;
@@ -9,11 +10,14 @@ import dev.vitrine.run.Run;
 import dev.vitrine.run.RunData;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.model.Futures;
+import dev.vitrine.workload.ReceivedRecord;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /// Decides which moment of the run the window shows: the current state or the past. Recording
 /// continues while the past is shown. All methods are for the JavaFX thread.
@@ -35,6 +39,9 @@ public final class TimeTravel implements AutoCloseable {
 
     /// The current run; null while its cluster starts.
     private @Nullable Run run;
+
+    /// The faults of a moment that [#showPast] shows; otherwise empty.
+    private List<Fault> pastFaults = List.of();
 
     private boolean working;
     private boolean news;
@@ -81,6 +88,46 @@ public final class TimeTravel implements AutoCloseable {
             return Optional.of(shown);
         }
         return run instanceof LiveRun live ? Optional.of(live.latest()) : Optional.empty();
+    }
+
+    /// As [RunData#faults], for the shown moment.
+    List<Fault> faults() {
+        return shown != null ? pastFaults : data().map(RunData::faults).orElse(List.of());
+    }
+
+    /// As [RunData#received]. The consumers of the running run also know it for its past.
+    List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
+        return run instanceof LiveRun live && branches.shown() == branches.running()
+                ? live.latest().received(consumer, count, recordsMax)
+                : List.of();
+    }
+
+    /// The present point of the running run; empty without one, and when its recording is full.
+    Optional<RunSpan.Mark> mark() {
+        Recording of = branches.running().recording();
+        if (!(run instanceof LiveRun live) || of.isFull()) {
+            return Optional.empty();
+        }
+        long nowMs = live.cluster().clock().nowMs();
+        return Optional.of(new RunSpan.Mark(nowMs, of.size(), live.latest().faults()));
+    }
+
+    /// Computes the moments of a span of the running run.
+    ///
+    /// @return completes on the JavaFX thread
+    public CompletableFuture<List<RecordedMoment>> read(RunSpan span) {
+        Recording of = branches.running().recording();
+        return commands.ask(() -> span.read(of));
+    }
+
+    /// Goes to a moment from [#read] at once. The caller draws it.
+    void showPast(RecordedMoment moment, List<Fault> faults) {
+        goLive();
+        past = true;
+        shown = moment;
+        wantedMs = moment.ms();
+        pastFaults = faults;
+        news = false;
     }
 
     /// Shows another run at its end, or the current state of the current run.
@@ -131,6 +178,7 @@ public final class TimeTravel implements AutoCloseable {
         long first = recording.firstMs();
         wantedMs = Math.clamp(ms, first, Math.max(first, recording.lastMs()));
         past = true;
+        pastFaults = List.of();
         if (!working) {
             work();
         }

@@ -77,6 +77,7 @@ final class LectureKeysTest {
         "ENTER, goOn",
         "PAGE_UP, goBack",
         "LEFT, goBack",
+        "R, showAgain",
         "B, toggleDark",
         "PERIOD, toggleDark",
         "P, toggleFreeze",

@@ -1,0 +1,114 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.model.StepPage;
+import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.run.RunSpan.Mark;
+import dev.vitrine.ui.run.RunView;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The steps that the student has finished on the running cluster, without a gap up to the present
+/// one, each with its part of the recording. On the JavaFX thread.
+final class SeenSteps {
+    /// If the cluster goes on for longer after a step's result, what follows is no part of the
+    /// step. In the cluster's time.
+    private static final long AFTER_RESULT_MS_MAX = 250;
+
+    /// @param span empty for a step that does nothing
+    record Seen(StepPage page, LessonLayout.Look look, RunSpan span) {}
+
+    private final LessonModel model;
+    private final RunView view;
+    private final List<Seen> steps = new ArrayList<>();
+
+    /// Where the present step begins to act, and where it has its result; null before.
+    private @Nullable Mark begun;
+
+    private @Nullable Mark result;
+
+    SeenSteps(LessonModel model, RunView view) {
+        this.model = model;
+        this.view = view;
+    }
+
+    int size() {
+        return steps.size();
+    }
+
+    Seen get(int index) {
+        return steps.get(index);
+    }
+
+    void clear() {
+        steps.clear();
+        begun = null;
+        result = null;
+    }
+
+    /// The present step waits for something else now.
+    void observe() {
+        Prompt prompt = model.promptProperty().get();
+        if (prompt == Prompt.CONTINUE && result == null) {
+            result = view.mark().orElse(null);
+        } else if (begun == null && (isBeforeActions() || prompt == Prompt.TURN)) {
+            begun = view.mark().orElse(null);
+        }
+    }
+
+    private boolean isBeforeActions() {
+        ShownQuestion asked = model.questionProperty().get();
+        return model.promptProperty().get() == Prompt.SHOW || (asked != null && asked.waits());
+    }
+
+    /// The student presses the main button in the present step.
+    void goOn(LessonLayout.Look look) {
+        if (isBeforeActions()) {
+            begun = view.mark().orElse(null);
+        } else if (model.promptProperty().get() == Prompt.CONTINUE) {
+            RunSpan span = present();
+            if (span == null) {
+                steps.clear();
+            } else {
+                steps.add(new Seen(new StepPage(model), look, span));
+            }
+            begun = null;
+            result = null;
+        }
+    }
+
+    /// The span of the present step, and on the last page of the last step. Null before its result,
+    /// and when the recording is full.
+    @Nullable RunSpan present() {
+        if (model.phaseProperty().get() == Phase.FINISHED) {
+            return steps.isEmpty() ? null : steps.getLast().span();
+        }
+        Mark end = result;
+        if (end == null) {
+            return null;
+        }
+        // Events that were under way when time stopped belong to the picture that the student saw.
+        Mark now = view.mark().orElse(end);
+        Mark to = now.ms() - end.ms() <= AFTER_RESULT_MS_MAX ? now : end;
+        return new RunSpan(begun != null && acts() ? begun : to, to);
+    }
+
+    private boolean acts() {
+        Lesson lesson = model.lessonProperty().get();
+        int chapter = model.chapterProperty().get();
+        int number = model.stepProperty().get();
+        if (lesson == null || chapter == 0 || number == 0) {
+            return false;
+        }
+        Step step = lesson.chapters().get(chapter - 1).steps().get(number - 1);
+        return !step.actions().isEmpty() || !step.waits().isEmpty();
+    }
+}

@@ -1,0 +1,269 @@
+package dev.vitrine.ui.course;
+
+import dev.vitrine.ui.course.SeenSteps.Seen;
+import dev.vitrine.ui.model.Futures;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.ReviewModel;
+import dev.vitrine.ui.model.StepPage;
+import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.run.RunView;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// *Back* and *Show that again*: shows finished steps from the recording, while the cluster stands
+/// still. The player does not know of it. All methods are for the JavaFX thread.
+///
+/// ```text
+/// step 1 ◄── Back ── step 2 ◄── Back ── the present step, or the last page
+///    └─── Continue ───►  └─── Continue ───►
+/// ```
+public final class StepReview {
+    private static final Logger LOG = LoggerFactory.getLogger(StepReview.class);
+
+    /// The player's changes that wait for the present step. With one more, that is shown again.
+    private static final int POSTPONED_MAX = 1_000;
+
+    private record Present(StepPage page, LessonLayout.Look look) {}
+
+    private final LessonModel model;
+    private final ReviewModel controls;
+    private final RunView view;
+    private final LessonLayout layout;
+    private final SeenSteps seen;
+    private final List<Runnable> postponed = new ArrayList<>();
+
+    /// What to return to; null unless an earlier step is shown.
+    private @Nullable Present present;
+
+    /// The index of that earlier step.
+    private int shown;
+
+    /// The moments of the shown step; null until they are needed and read.
+    private @Nullable StepReplay replay;
+
+    private boolean isReading;
+
+    /// Counts the reads, to ignore results that arrive late.
+    private int reads;
+
+    private boolean isPlaying;
+
+    /// Whether the picture is not yet at the place of the slider.
+    private boolean hasMoved;
+
+    StepReview(LessonModel model, RunView view, LessonLayout layout) {
+        this.model = model;
+        this.controls = model.review();
+        this.view = view;
+        this.layout = layout;
+        this.seen = new SeenSteps(model, view);
+        model.promptProperty().subscribe(this::observe);
+        model.questionProperty().subscribe(this::observe);
+        model.phaseProperty().subscribe(this::observe);
+        layout.setOnFrame(this::frame);
+        layout.onExplore(this::showPresent);
+    }
+
+    private void observe() {
+        if (present == null) {
+            seen.observe();
+            offerReplay();
+        }
+    }
+
+    private void offerReplay() {
+        RunSpan span = span();
+        controls.replayableProperty().set(span != null && !span.isEmpty());
+    }
+
+    private @Nullable RunSpan span() {
+        return present == null ? seen.present() : seen.get(shown).span();
+    }
+
+    /// Runs a change of the player now, or when the present step is shown again.
+    void inPresent(Runnable change) {
+        if (present == null) {
+            change.run();
+            return;
+        }
+        postponed.add(change);
+        if (postponed.size() > POSTPONED_MAX) {
+            showPresent();
+        }
+    }
+
+    /// The window leaves the cluster, and with it the recording.
+    void forget() {
+        present = null;
+        postponed.clear();
+        seen.clear();
+        stopReplay();
+        showLive();
+        controls.earlierProperty().set(false);
+        controls.replayableProperty().set(false);
+    }
+
+    // ---- from step to step ---------------------------------------------------------------------
+
+    /// Shows the step before the shown one. Before the first step of a lesson there is none.
+    ///
+    /// @return false if the recording does not have that step
+    boolean goBack() {
+        int index = (present == null ? seen.size() : shown) - 1;
+        if (index < 0) {
+            return model.isAtFirstStep();
+        }
+        if (present == null) {
+            present = new Present(new StepPage(model), layout.look());
+        }
+        showEarlier(index);
+        return true;
+    }
+
+    /// The main button was pressed.
+    ///
+    /// @return whether it has led from an earlier step to the next; otherwise it is for the player
+    boolean goForward() {
+        if (present == null) {
+            showPresent();
+            seen.goOn(layout.look());
+            return false;
+        }
+        if (shown + 1 < seen.size()) {
+            showEarlier(shown + 1);
+        } else {
+            showPresent();
+        }
+        return true;
+    }
+
+    private void showEarlier(int index) {
+        shown = index;
+        Seen step = seen.get(index);
+        stopReplay();
+        layout.setPast(true);
+        layout.show(step.look());
+        step.page().show();
+        controls.earlierProperty().set(true);
+        offerReplay();
+        read(step.span().end(), false);
+    }
+
+    private void showPresent() {
+        stopReplay();
+        showLive();
+        Present back = present;
+        if (back != null) {
+            layout.show(back.look());
+            back.page().show();
+            present = null;
+            controls.earlierProperty().set(false);
+            offerReplay();
+            List<Runnable> changes = List.copyOf(postponed);
+            postponed.clear();
+            changes.forEach(Runnable::run);
+        }
+    }
+
+    private void showLive() {
+        if (layout.isPast()) {
+            layout.flow().reset();
+            view.showPresent();
+            layout.flow().followNextRecord();
+            layout.setPast(false);
+        }
+    }
+
+    // ---- within a step -------------------------------------------------------------------------
+
+    /// Replays the shown step from its beginning.
+    public void showAgain() {
+        move(0, true);
+    }
+
+    /// Shows one moment of the shown step.
+    ///
+    /// @param share 0 for its beginning, 1 for its result
+    public void showMoment(double share) {
+        move(share, false);
+    }
+
+    private void move(double share, boolean plays) {
+        RunSpan span = span();
+        if (span == null || span.isEmpty()) {
+            return;
+        }
+        isPlaying = plays;
+        hasMoved = true;
+        controls.shareProperty().set(share);
+        layout.setPast(true);
+        if (replay == null && !isReading) {
+            read(span, true);
+        }
+    }
+
+    private void stopReplay() {
+        reads++;
+        replay = null;
+        isReading = false;
+        isPlaying = false;
+        hasMoved = false;
+        controls.shareProperty().set(1);
+    }
+
+    /// @param isWhole whether the span is for a replay; otherwise its result is shown
+    private void read(RunSpan span, boolean isWhole) {
+        int mine = ++reads;
+        isReading = isWhole;
+        Futures.whenDone(
+                view.travel().read(span),
+                (moments, failure) -> {
+                    if (mine != reads) {
+                        return;
+                    }
+                    isReading = false;
+                    if (moments == null) {
+                        LOG.warn("A step could not be read from the recording", failure);
+                        showPresent();
+                        // From now on Back plays the lesson again.
+                        forget();
+                    } else if (isWhole) {
+                        replay = new StepReplay(span, moments, view, layout.flow());
+                    } else {
+                        new StepReplay(span, moments, view, layout.flow()).showResult();
+                    }
+                });
+    }
+
+    private void frame(long frameMs) {
+        StepReplay step = replay;
+        if (step == null || !layout.isPast()) {
+            return;
+        }
+        double share = controls.shareProperty().get();
+        if (hasMoved) {
+            step.measure(layout.slowdown());
+            step.goTo(share, frameMs);
+        } else if (isPlaying) {
+            share = step.advance(frameMs);
+            controls.shareProperty().set(share);
+        } else if (layout.flow().isMoving(frameMs)) {
+            // The frames go on, but the records must stay where they are.
+            step.goTo(share, frameMs);
+        }
+        if (share >= 1 && (hasMoved || isPlaying)) {
+            isPlaying = false;
+            if (present == null) {
+                showLive();
+            } else {
+                step.showResult();
+            }
+        }
+        hasMoved = false;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.vitrine.ui.model;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.ui.model.LessonModel.Check;
+import dev.vitrine.ui.model.LessonModel.Phase;
+
+import javafx.beans.property.Property;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Set;
+
+/// All that a [LessonModel] showed of one step, or of the last page, to show it again.
+public final class StepPage {
+    private final LessonModel model;
+    private final Phase phase;
+    private final int chapter;
+    private final int step;
+    private final boolean wasLecture;
+    private final @Nullable Set<Term> terms;
+    private final List<Reference> references;
+    private final List<Check> checks;
+
+    /// Each one sets a property to its value.
+    private final List<Runnable> values;
+
+    /// Keeps what the model shows now.
+    public StepPage(LessonModel model) {
+        this.model = model;
+        phase = model.phaseProperty().get();
+        chapter = model.chapterProperty().get();
+        step = model.stepProperty().get();
+        wasLecture = model.lectureProperty().get();
+        terms = model.termsProperty().get();
+        references = model.references().allProperty().get();
+        checks = List.copyOf(model.checks());
+        values =
+                List.of(
+                        keep(model.references().inksProperty()),
+                        keep(model.narrationProperty()),
+                        keep(model.explanationProperty()),
+                        keep(model.waitsForProperty()),
+                        keep(model.missingProperty()),
+                        keep(model.causeProperty()),
+                        keep(model.notesProperty()),
+                        keep(model.turnProperty()),
+                        keep(model.questionProperty()),
+                        // After the question, because a new question clears what was typed.
+                        keep(model.selectedProperty()),
+                        keep(model.promptProperty()));
+    }
+
+    private static <T extends @Nullable Object> Runnable keep(Property<T> property) {
+        T value = property.getValue();
+        return () -> property.setValue(value);
+    }
+
+    /// Lets the model show it again.
+    public void show() {
+        model.enterStep("", List.of());
+        model.enterChapter(chapter == 0 ? model.chapters().size() : chapter - 1);
+        model.stepProperty().set(step);
+        model.termsProperty().set(terms);
+        model.references().allProperty().set(references);
+        model.checks().setAll(checks);
+        values.forEach(Runnable::run);
+        model.phaseProperty().set(phase);
+        if (wasLecture != model.lectureProperty().get()) {
+            model.setLecture(!wasLecture);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.run.RecordedRun;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A part of the running run, such as one step of a lesson.
+public record RunSpan(Mark from, Mark to) {
+    /// The least time between two moments that are read, in the cluster's time.
+    private static final long GAP_MS_MIN = 40;
+
+    /// The moments of a longer span are further apart.
+    static final int GAPS_MAX = 200;
+
+    /// An exact point of the run. A time alone is not exact: while time stands still, the last
+    /// events of one step and the first ones of the next get the same time.
+    ///
+    /// @param events how many events were recorded
+    /// @param faults the lasting faults that were active, which a recording does not have
+    public record Mark(long ms, long events, List<Fault> faults) {}
+
+    public long lengthMs() {
+        return to.ms() - from.ms();
+    }
+
+    /// Only the last moment.
+    public RunSpan end() {
+        return new RunSpan(to, to);
+    }
+
+    public boolean isEmpty() {
+        return from.equals(to);
+    }
+
+    /// Moments at equal distances, with the first and the last one. Slow.
+    List<RecordedMoment> read(Recording recording) {
+        RecordedRun run = new RecordedRun(recording);
+        List<RecordedMoment> moments = new ArrayList<>();
+        if (!isEmpty()) {
+            moments.add(run.at(from.ms(), from.events()));
+        }
+        long gaps = Math.min(lengthMs() / GAP_MS_MIN, GAPS_MAX);
+        for (long i = 1; i < gaps; i++) {
+            long ms = from.ms() + lengthMs() * i / gaps;
+            moments.add(run.at(ms, Math.clamp(recording.momentAt(ms), from.events(), to.events())));
+        }
+        moments.add(run.at(to.ms(), to.events()));
+        return moments;
+    }
+}
