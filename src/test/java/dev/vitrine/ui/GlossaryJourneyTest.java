@@ -7,7 +7,9 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue;
+import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.model.LessonModel.Prompt;
 
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
@@ -21,6 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
+import java.text.Collator;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /// A student looks up terms: in the text of a lesson, in the list of lessons, and while exploring.
@@ -54,6 +60,39 @@ final class GlossaryJourneyTest {
             String spoken = LESSONS.in(language).glossary().name(term) + ": " + meaning;
             Await.until("the entry, read aloud", () -> spoken.equals(spoken(open)));
         }
+    }
+
+    @Test
+    void termsAreSortedInTheLanguageAndTheNewestOneIsInSight() {
+        Path file = LESSONS.find("kill-the-leader").orElseThrow();
+        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
+        try (OpenWindow open = OpenWindow.with(start, LESSONS.in("de"))) {
+            GlossaryPanel glossary = open.window().layout().view().glossary();
+            LessonModel lesson = open.window().lesson();
+            Await.until("the first step", () -> lesson.promptProperty().get() != Prompt.NONE);
+            open.click("#show-words");
+            Await.until("the picture", () -> height(glossary, "#picture") > 0);
+
+            Fx.on(() -> {
+                List<String> names =
+                        glossary.lookupAll(".v-word").stream()
+                                .sorted(Comparator.comparingDouble(GlossaryJourneyTest::top))
+                                .map(word -> ((Labeled) word).getText())
+                                .toList();
+                assertThat(names)
+                        .hasSameSizeAs(lesson.glossaryProperty().get().terms())
+                        .isSortedAccordingTo(Collator.getInstance(Locale.GERMAN));
+                Term newest = List.copyOf(lesson.termsProperty().get()).getLast();
+                Node name = glossary.lookup("#entry").lookup("#word-" + newest.name());
+                assertThat(top(name))
+                        .isBetween(top(glossary), top(glossary) + glossary.getHeight());
+                return true;
+            });
+        }
+    }
+
+    private static double top(Node node) {
+        return node.localToScene(0, 0).getY();
     }
 
     private static @Nullable String spoken(OpenWindow open) {

@@ -19,6 +19,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
@@ -29,14 +30,16 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.text.Collator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /// The glossary. One term is expanded: it shows what it means, a picture, and the lessons with it.
-/// The terms that the current lesson has explained come first, the newest on top.
+/// The terms are sorted by the alphabet of the user's language.
 @SuppressWarnings("NullAway.Init")
 public final class GlossaryPanel extends VBox {
     private static final double GAP = 10;
@@ -51,7 +54,7 @@ public final class GlossaryPanel extends VBox {
     private final Consumer<Path> start;
     private final BooleanProperty open = new SimpleBooleanProperty(this, "open");
 
-    /// The expanded term; null for the first one that is listed.
+    /// The expanded term; null for the likeliest one.
     private @Nullable Term chosen;
 
     /// Whether the user has collapsed the expanded term.
@@ -75,6 +78,9 @@ public final class GlossaryPanel extends VBox {
         close.setOnAction(event -> hide());
         // The picture arrives later than the text.
         column.heightProperty().addListener((of, before, now) -> reveal());
+        scroll.viewportBoundsProperty()
+                .map(Bounds::getHeight)
+                .addListener((of, before, now) -> reveal());
         visibleProperty().bind(open);
         managedProperty().bind(open);
         search.textProperty()
@@ -180,7 +186,7 @@ public final class GlossaryPanel extends VBox {
         }
         List<Term> terms = terms();
         Term expanded =
-                chosen != null ? chosen : terms.isEmpty() || isCollapsed ? null : terms.getFirst();
+                chosen != null ? chosen : terms.isEmpty() || isCollapsed ? null : likeliest(terms);
         List<Node> rows = new ArrayList<>();
         for (Term term : terms) {
             rows.add(term == expanded ? entry(term) : row(term, term));
@@ -243,13 +249,25 @@ public final class GlossaryPanel extends VBox {
 
     /// The terms to list, in order.
     private List<Term> terms() {
+        Collator alphabet = Collator.getInstance(model.languageProperty().get().locale());
+        return glossary().terms().stream()
+                .filter(term -> glossary().isFound(term, search.getText()))
+                .sorted(Comparator.comparing(glossary()::name, alphabet))
+                .toList();
+    }
+
+    /// What the user probably looks for: the term that begins with the typed letters, or without
+    /// any the one that the lesson has explained last.
+    private Term likeliest(List<Term> listed) {
+        String typed = search.getText().strip();
         Set<Term> explained = model.termsProperty().get();
-        List<Term> terms = new ArrayList<>();
-        if (explained != null) {
-            explained.forEach(terms::addFirst);
-        }
-        glossary().terms().stream().filter(term -> !terms.contains(term)).forEach(terms::add);
-        terms.removeIf(term -> !glossary().isFound(term, search.getText()));
-        return terms;
+        List<Term> candidates =
+                typed.isEmpty() && explained != null ? List.copyOf(explained).reversed() : listed;
+        return candidates.stream()
+                .filter(listed::contains)
+                .filter(term ->
+                        glossary().name(term).regionMatches(true, 0, typed, 0, typed.length()))
+                .findFirst()
+                .orElse(listed.getFirst());
     }
 }
