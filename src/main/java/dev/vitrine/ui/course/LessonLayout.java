@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Turn;
@@ -141,6 +142,7 @@ public final class LessonLayout {
                 List.of(
                         model.termsProperty(),
                         model.turnProperty(),
+                        model.chapterProperty(),
                         model.stepProperty(),
                         model.references().allProperty(),
                         model.references().litProperty(),
@@ -299,7 +301,7 @@ public final class LessonLayout {
                         true,
                         known == null ? EnumSet.allOf(Term.class) : known,
                         turn == null ? List.of() : turn.due(),
-                        model.actions(),
+                        StepPosition.shownIn(model).map(Step::actions).orElse(List.of()),
                         holds,
                         model.references().allProperty().get(),
                         model.references().litProperty().get()));

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.course;
 
-import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
@@ -102,13 +100,8 @@ final class SeenSteps {
     }
 
     private boolean acts() {
-        Lesson lesson = model.lessonProperty().get();
-        int chapter = model.chapterProperty().get();
-        int number = model.stepProperty().get();
-        if (lesson == null || chapter == 0 || number == 0) {
-            return false;
-        }
-        Step step = lesson.chapters().get(chapter - 1).steps().get(number - 1);
-        return !step.actions().isEmpty() || !step.waits().isEmpty();
+        return StepPosition.shownIn(model)
+                .filter(step -> !step.actions().isEmpty() || !step.waits().isEmpty())
+                .isPresent();
     }
 }

@@ -3,9 +3,11 @@ package dev.vitrine.ui.course;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.ui.model.LessonModel;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The place of a step in its lesson.
 ///
@@ -16,6 +18,21 @@ record StepPosition(int chapter, int step) {
     /// After the last step.
     static StepPosition endOf(Lesson lesson) {
         return new StepPosition(lesson.chapters().size() + 1, 1);
+    }
+
+    /// The step that a model shows; empty before the first one, at the end, and in a challenge.
+    static Optional<Step> shownIn(LessonModel model) {
+        Lesson lesson = model.lessonProperty().get();
+        int chapter = model.chapterProperty().get();
+        int step = model.stepProperty().get();
+        if (lesson == null || lesson.isChallenge() || chapter == 0 || step == 0) {
+            return Optional.empty();
+        }
+        return lesson.chapters().stream()
+                .skip(chapter - 1L)
+                .limit(1)
+                .flatMap(each -> each.steps().stream().skip(step - 1L))
+                .findFirst();
     }
 
     /// All steps before this one.

@@ -64,8 +64,8 @@ final class LessonHeader extends HBox {
         explore.setOnAction(event -> actions.explore());
         getChildren()
                 .addAll(
-                        lessons, title, progress, gap, hint, startOver, halfSpeed, checks,
-                        words, present, explore, look);
+                        lessons, title, progress, gap, hint, startOver, halfSpeed, checks, words,
+                        present, explore, look);
         for (Node each : getChildren()) {
             boolean shrinks = each.equals(title) || each.equals(gap) || each.equals(progress);
             if (!shrinks && each instanceof Region region) {

@@ -58,7 +58,11 @@ final class LessonStrip extends Strip {
     /// @param glossary opens at the terms of the texts
     /// @param isNarrow whether it is in the [LessonSidebar]. There the answers are in one column,
     ///   and a choice is given at once.
-    LessonStrip(LessonModel model, GlossaryPanel glossary, LessonView.Actions actions, boolean isNarrow) {
+    LessonStrip(
+            LessonModel model,
+            GlossaryPanel glossary,
+            LessonView.Actions actions,
+            boolean isNarrow) {
         super("lesson-strip", model);
         this.glossary = glossary;
         this.press = actions::press;

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.model;
 
-import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
@@ -233,20 +232,6 @@ public final class LessonModel {
         question.set(null);
         notes.set("");
         setFacts(facts);
-    }
-
-    /// The actions of the current step.
-    public List<Action> actions() {
-        Lesson shown = lesson.get();
-        if (shown == null || shown.isChallenge() || chapter.get() == 0 || step.get() == 0) {
-            return List.of();
-        }
-        return shown.chapters().stream()
-                .skip(chapter.get() - 1L)
-                .limit(1)
-                .flatMap(each -> each.steps().stream().skip(step.get() - 1L).limit(1))
-                .flatMap(each -> each.actions().stream())
-                .toList();
     }
 
     public ReferenceModel references() {
