@@ -765,7 +765,13 @@ public sealed interface Event {
     record ConsumerStopping(int node, long atMs, String client) implements Event {}
 
     /// @param why [Reason#NONE] for one that was stopped
-    record ClientStopped(int node, long atMs, String client, Reason why) implements Event {}
+    /// @param crashed whether a lesson or the user crashed it; false in recordings up to version 7
+    record ClientStopped(int node, long atMs, String client, Reason why, boolean crashed)
+            implements Event {
+        public ClientStopped(int node, long atMs, String client, Reason why) {
+            this(node, atMs, client, why, false);
+        }
+    }
 
     /// Totals of a producer's own results: sent = acknowledged + failed + pending.
     ///
@@ -780,7 +786,7 @@ public sealed interface Event {
             long pending,
             List<SentRecord> newest)
             implements Event {
-        /// Recordings up to version 6 have no `newest`.
+        /// Recordings up to version 7 have no `newest`.
         public ProducerProgressed {
             newest = Objects.requireNonNullElse(newest, List.of());
         }

@@ -39,15 +39,15 @@ public final class RecordingFile {
     public static final String SUFFIX = ".vitrine";
 
     /// The version that is written. A build rejects unknown fields and events, so it must be
-    /// increased when they change, once after each release. `RecordingFormatTest` stores the fields
-    /// of each version.
+    /// increased when they change. `RecordingFormatTest` stores the fields of each version.
     ///
     /// - 3: commit b2f4017
     /// - 4: commit 88428c2d
     /// - 5: commit 0f474bfa
     /// - 6: commit ed1f3ed3
-    /// - 7: not released yet
-    static final int VERSION = 7;
+    /// - 7: commit 29b7f2f5
+    /// - 8: has `SegmentsChanged`, a producer's newest records, and whether a client crashed
+    static final int VERSION = 8;
 
     /// The oldest version that can be read: the first release.
     static final int OLDEST = 3;

@@ -171,7 +171,8 @@ public final class LessonConsumer {
         emit(last);
         // Whoever hears of the end may start a consumer with the same name.
         ended = true;
-        events.accept(new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), plan.name(), why));
+        events.accept(
+                new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), plan.name(), why, crashing));
     }
 
     /// The exception's name, as in the client's own log. After a truncation, with the offsets where

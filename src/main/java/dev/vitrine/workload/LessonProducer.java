@@ -329,7 +329,8 @@ public final class LessonProducer {
             stopped = true;
             lock.notifyAll();
         }
-        events.accept(new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), plan.name(), why));
+        events.accept(
+                new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), plan.name(), why, crashing));
     }
 
     /// Waits for something to send or to report.

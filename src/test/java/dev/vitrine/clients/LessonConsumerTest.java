@@ -206,7 +206,7 @@ class LessonConsumerTest {
             workload.startConsumer(failing(false, ""));
 
             await(e ->
-                    e instanceof Event.ClientStopped(int _, long _, String _, var why)
+                    e instanceof Event.ClientStopped(int _, long _, String _, var why, boolean _)
                             && why.equals(
                                     new Reason.ClientFailed(
                                             "ProcessingException", "orders-0 at offset 2")));

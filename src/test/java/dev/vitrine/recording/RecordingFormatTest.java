@@ -53,7 +53,7 @@ class RecordingFormatTest {
                 .as(
                         """
                         The lines of recordings are not those of %s.
-                        1. Raise RecordingFile.VERSION, unless it says that the version is not released yet.
+                        1. Raise RecordingFile.VERSION.
                         2. In EventMigration, give older events the new fields. Otherwise these are null, 0 or false.
                         3. Copy %s over it.\
                         """
@@ -126,6 +126,16 @@ class RecordingFormatTest {
             assertThat(last.partition("orders", 0).log(1))
                     .returns(List.of(), Snapshot.ReplicaView::transactions)
                     .returns(3L, Snapshot.ReplicaView::lastStableOffset);
+        }
+    }
+
+    /// Commit 29b7f2f5 shipped it. Its producers name no records.
+    @Test
+    void aRunOfVersion7Opens() {
+        try (Recording run = RecordingFile.open(RELEASED.resolve("run-7.vitrine"))) {
+            assertThat(run.remark()).isEmpty();
+            assertThat(run.at(run.size()).client("shop").produced())
+                    .isEqualTo(new Snapshot.Produced(5, 4, 1, 0, 0));
         }
     }
 

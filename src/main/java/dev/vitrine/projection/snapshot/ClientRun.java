@@ -7,6 +7,11 @@ package dev.vitrine.projection.snapshot;
 /// @param startedAtMs [#UNKNOWN] for a client outside the app
 /// @param wasToldToStop whether a consumer was told to stop cleanly
 /// @param producerEpoch the one that a transactional producer has; [#UNKNOWN] for none
-public record ClientRun(int ordinal, long startedAtMs, boolean wasToldToStop, int producerEpoch) {
+public record ClientRun(
+        int ordinal,
+        long startedAtMs,
+        boolean wasToldToStop,
+        boolean hasCrashed,
+        int producerEpoch) {
     public static final int UNKNOWN = -1;
 }

@@ -21,6 +21,7 @@ public final class ClientRunsFold implements Copyable {
     private static final class Run implements Copyable {
         long startedAtMs;
         boolean wasToldToStop;
+        boolean hasCrashed;
 
         /// Empty for none, and when a newer producer has taken it over.
         String transactionalId = "";
@@ -69,6 +70,13 @@ public final class ClientRunsFold implements Copyable {
         }
     }
 
+    void stopped(Event.ClientStopped event) {
+        Run run = runs.get(event.client());
+        if (run != null) {
+            run.hasCrashed = event.crashed();
+        }
+    }
+
     public void transactionChanged(Event.TransactionChanged event) {
         for (Run run : runs.values()) {
             if (run.transactionalId.equals(event.transactionalId())) {
@@ -97,7 +105,12 @@ public final class ClientRunsFold implements Copyable {
                         : ofGroup(group.isEmpty() ? client : group);
         Run run = runs.get(client);
         return run == null
-                ? new ClientRun(ordinal, ClientRun.UNKNOWN, false, ClientRun.UNKNOWN)
-                : new ClientRun(ordinal, run.startedAtMs, run.wasToldToStop, run.producerEpoch);
+                ? new ClientRun(ordinal, ClientRun.UNKNOWN, false, false, ClientRun.UNKNOWN)
+                : new ClientRun(
+                        ordinal,
+                        run.startedAtMs,
+                        run.wasToldToStop,
+                        run.hasCrashed,
+                        run.producerEpoch);
     }
 }

@@ -95,6 +95,7 @@ public final class ClientsFold implements Copyable {
     }
 
     public void stopped(Event.ClientStopped event) {
+        runs.stopped(event);
         Client client = clients.get(event.client());
         if (client == null) {
             return;

@@ -96,11 +96,11 @@ enum ClientState {
         if (!view.exception().isEmpty()) {
             return FAILED;
         }
-        if (!view.inApp() || view.produces()) {
-            return CLOSED;
-        }
-        if (!view.run().wasToldToStop()) {
+        if (view.run().hasCrashed()) {
             return CRASHED;
+        }
+        if (!view.inApp() || view.produces() || !view.run().wasToldToStop()) {
+            return CLOSED;
         }
         if (view.group().isEmpty() || !options.explains(Term.CONSUMER_GROUP)) {
             return CLOSED;

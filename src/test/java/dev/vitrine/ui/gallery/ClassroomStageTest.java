@@ -113,9 +113,7 @@ final class ClassroomStageTest {
     @Test
     void keyThatHasNoRoomEndsWithAnEllipsis() {
         script.producer("shop", "orders", Map.of());
-        assertThat(labels(20, _ -> "Isabella", ""))
-                .isNotEmpty()
-                .allMatch(it -> it.matches("Is?a?…"));
+        assertThat(labels(20, _ -> "Isabella", "")).containsOnly("Isab…");
     }
 
     @Test

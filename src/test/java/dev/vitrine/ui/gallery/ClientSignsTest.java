@@ -272,11 +272,22 @@ class ClientSignsTest {
         assertThat(draw().element("name-tag-ann")).isNull();
     }
 
+    /// Older recordings do not say how a consumer ended.
+    @Test
+    void consumerThatEndsWithoutACauseIsClosed() {
+        annAndBen(Map.of());
+
+        end("ann", Reason.NONE);
+
+        assertThat(state("ann")).isEqualTo("closed");
+    }
+
     @Test
     void crashDiffersFromAnError() {
         annAndBen(Map.of());
 
-        end("ann", Reason.NONE);
+        script.emit(
+                new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), "ann", Reason.NONE, true));
         end("ben", new Reason.ClientFailed("FencedInstanceIdException", ""));
 
         assertThat(state("ann")).isEqualTo("crashed");
