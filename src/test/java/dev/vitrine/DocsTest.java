@@ -152,8 +152,11 @@ class DocsTest {
     @Test
     void linksAndPicturesExist() throws IOException {
         for (Path page : pages()) {
-            for (String target : firstOfEachMatch(page.toString(), "\\]\\(([^):#]+)\\)")) {
-                assertThat(page.resolveSibling(target)).as("a link in %s", page).exists();
+            // Examples of lessons have references, which look like links.
+            String prose = Files.readString(page).replaceAll("(?s)```.*?```", "");
+            for (Matcher link = Pattern.compile("\\]\\(([^):#]+)\\)").matcher(prose);
+                    link.find(); ) {
+                assertThat(page.resolveSibling(link.group(1))).as("a link in %s", page).exists();
             }
         }
     }

@@ -37,8 +37,6 @@ public enum Sign {
     NOBODY_READS("the partitions that no member of a group reads"),
     NOTE("what a producer believes: the leader, or the partition of each key"),
     NAME_TAG("a group.instance.id or transactional.id"),
-    COUNTDOWN("the time until a session, lag or poll time-out"),
-    MAJORITY("the frame around the controllers"),
     REPLICA_LIST("the list of a partition's replicas");
 
     private final String meaning;

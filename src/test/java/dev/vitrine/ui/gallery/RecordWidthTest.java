@@ -9,9 +9,11 @@ import dev.vitrine.ui.stage.StageOptions;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /// The width of the cells while a log of a lesson grows.
 class RecordWidthTest {
@@ -30,8 +32,11 @@ class RecordWidthTest {
     }
 
     @Test
-    void cellsKeepTheirWidthAndThenGetNarrowerRecordByRecord() {
-        assertThat(width(1)).isEqualTo(width(15));
+    void cellsBeginLargeAndGetNarrowerInFewSteps() {
+        List<Double> widths =
+                IntStream.rangeClosed(1, 15).mapToObj(RecordWidthTest::width).toList();
+        assertThat(widths).startsWith(80.0).isSortedAccordingTo(Comparator.reverseOrder());
+        assertThat(widths.stream().distinct()).hasSizeLessThanOrEqualTo(4);
         assertThat(width(16)).isLessThan(width(15)).isGreaterThan(width(20));
         assertThat(width(21)).isEqualTo(width(20));
     }
