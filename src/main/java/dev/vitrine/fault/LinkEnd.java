@@ -86,6 +86,9 @@ public record LinkEnd(int node, String client) {
         if (equals(ANY)) {
             return Message.of("anyone");
         }
+        if (equals(CLIENTS)) {
+            return Message.of("clients");
+        }
         return isClient() ? Message.plain(text()) : names.apply(node);
     }
 

@@ -49,7 +49,7 @@ public final class LectureKeys {
     /// All keys, for people.
     public static final List<Row> ROWS =
             List.of(
-                    new Row("F5", english("full screen, from here")),
+                    new Row(english("F5  Esc"), english("begin from here, or leave")),
                     new Row(english("Page Down  →  Space  Enter"), english("go on")),
                     new Row(english("Page Up  ←"), english("one step back")),
                     new Row("R", english("show the step again")),
@@ -57,8 +57,7 @@ public final class LectureKeys {
                     new Row(english("Backspace"), english("take back the last vote")),
                     new Row("P", english("freeze the cluster for a question")),
                     new Row("B  .", english("dark screen, or light again")),
-                    new Row("X", english("swap the two screens")),
-                    new Row(english("Esc"), english("leave")));
+                    new Row("X", english("swap the two screens")));
 
     /// All keys as a text for screen readers.
     static String spoken() {

@@ -78,8 +78,7 @@ public final class KeysSheet extends VBox {
                             english("Cmd S"),
                             english("save a picture of the window")),
                     new Row("[  ]", english("previous or next tab")),
-                    new Row("F7  F8  F9", english("hide or show lesson, views, inspector")),
-                    new Row("M", english("hide or show the metrics")),
+                    new Row("F7  F8  F9  M", english("toggle lesson, views, inspector, metrics")),
                     new Row("?  F1", english("hide or show this page")));
 
     @FXML private VBox inWindow;

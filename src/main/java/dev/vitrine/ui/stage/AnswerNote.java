@@ -52,7 +52,11 @@ final class AnswerNote {
         about.add(new Subject.OfClient(producer.name()));
         Shape.Wire first = wires.getFirst();
         String text = waits ? say("no answer yet") : say("stored");
-        WrappedPill pill = WrappedPill.of(drawing, text, lines.leftGap() - 2 * AIR);
+        double room = lines.leftGap() - 2 * AIR;
+        WrappedPill pill = WrappedPill.of(drawing, text, room);
+        if (!waits && !pill.isShown()) {
+            pill = WrappedPill.of(drawing, say("OK"), room);
+        }
         double fall = wires.stream().mapToDouble(wire -> wire.y2() - wire.y1()).sum();
         Box above = pill.at(first.x1() + AIR, first.y1() - CLEAR - pill.height());
         Box below = pill.at(first.x1() + AIR, first.y1() + CLEAR);
