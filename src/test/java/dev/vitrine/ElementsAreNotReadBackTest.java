@@ -42,6 +42,8 @@ final class ElementsAreNotReadBackTest {
                     "shows it as the name of a highlight",
                     "PictureView id",
                     "finds the elements that a term of the glossary names",
+                    "RecordDots text",
+                    "shows it on the copy of a cell that travels",
                     "Rings id",
                     "is a part of the id of the ring around the element",
                     "Rings tip",

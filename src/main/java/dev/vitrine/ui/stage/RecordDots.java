@@ -197,10 +197,20 @@ record RecordDots(
 
     private static void describe(DrawingBuilder drawing, Way way, Box box) {
         boolean isAnswer = way.kind() == Kind.ANSWER;
+        // The same records can be on their way to several consumers.
+        String reader = way.kind() == Kind.READ ? ">" + way.client() : "";
         String records = say("%s %s to %s", way.id(), way.from(), way.to() - 1);
         drawing.add(
                 new DrawnElement(
-                        "way-" + way.kind() + "-" + way.id() + "-" + way.to() + "@" + way.node(),
+                        "way-"
+                                + way.kind()
+                                + "-"
+                                + way.id()
+                                + "-"
+                                + way.to()
+                                + "@"
+                                + way.node()
+                                + reader,
                         DrawnElement.Role.MESSAGE,
                         way.kind().name(),
                         isAnswer ? "" : records,

@@ -45,7 +45,8 @@ final class RecordFlowOfRunTest {
     private static final long REST_MS = 5_000;
 
     private static final Pattern CELL = Pattern.compile("cell-(.+)@(\\d+)-(\\d+)");
-    private static final Pattern WAY = Pattern.compile("way-([A-Z]+)-(.+)-(-?\\d+)@(\\d+)");
+    private static final Pattern WAY =
+            Pattern.compile("way-([A-Z]+)-(.+)-(-?\\d+)@(\\d+)(?:>(.+))?");
     private static final Pattern RECORDS = Pattern.compile("(.+) (\\d+) to (\\d+)");
     private static final Pattern HAS_READ = Pattern.compile("has read (\\d+)");
 
@@ -56,10 +57,12 @@ final class RecordFlowOfRunTest {
     private final Set<String> shown = new HashSet<>();
 
     private final Set<String> travelled = new HashSet<>();
-    private Set<String> onTheWay = Set.of();
 
-    /// How many dots have arrived at consumers since one of them last counted more records.
-    private int delivered;
+    /// The consumers at which a dot has arrived since they last counted more records.
+    private final Set<String> delivered = new HashSet<>();
+
+    /// The consumer of each dot on its way to one, by the dot's id.
+    private Map<String, String> toReaders = Map.of();
 
     private final Map<String, Integer> counts = new HashMap<>();
     private final List<String> faults = new ArrayList<>();
@@ -124,23 +127,27 @@ final class RecordFlowOfRunTest {
     private void look(long frameMs, Snapshot now, Drawing drawing) {
         Set<String> moving = new HashSet<>();
         Map<String, String> cells = new HashMap<>();
+        Map<String, String> readers = new HashMap<>();
         for (DrawnElement element : drawing.elements()) {
             Matcher way = WAY.matcher(element.id());
             Matcher cell = CELL.matcher(element.id());
             if (element.role() == Role.MESSAGE && way.matches()) {
                 addRecords(way, element, moving);
+                if (way.group(5) != null) {
+                    readers.put(element.id(), "client-" + way.group(5));
+                }
             } else if (cell.matches()) {
                 cells.put(
                         cell.group(1) + "@" + cell.group(2) + " " + cell.group(3), element.state());
             }
         }
-        for (String record : onTheWay) {
-            if (!moving.contains(record)) {
-                delivered += record.startsWith(Kind.READ.name()) ? 1 : 0;
+        toReaders.forEach((dot, reader) -> {
+            if (!readers.containsKey(dot)) {
+                delivered.add(reader);
             }
-        }
+        });
+        toReaders = readers;
         travelled.addAll(moving);
-        onTheWay = moving;
         for (String cell : cells.keySet()) {
             if (shown.add(cell)) {
                 boolean sent = travelled.contains(Kind.SEND + " " + cell);
@@ -192,11 +199,8 @@ final class RecordFlowOfRunTest {
         Matcher read = HAS_READ.matcher(client.tip());
         int count = read.find() ? Integer.parseInt(read.group(1)) : 0;
         Integer before = counts.put(client.id(), count);
-        if (before != null && count > before) {
-            if (delivered == 0) {
-                faults.add(frameMs + " ms: " + client.id() + " has read " + count + " too early");
-            }
-            delivered = 0;
+        if (before != null && count > before && !delivered.remove(client.id())) {
+            faults.add(frameMs + " ms: " + client.id() + " has read " + count + " too early");
         }
     }
 }
