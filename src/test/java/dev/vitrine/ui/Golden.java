@@ -11,11 +11,16 @@ import javafx.scene.image.Image;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
+import javax.imageio.ImageWriteParam;
+import javax.imageio.ImageWriter;
+import javax.imageio.stream.ImageOutputStream;
 
 /// Compares a picture with its golden one by [PictureDifference]. If they differ, the actual
 /// picture and the difference are written to `target/golden`. A missing golden fails. `mvn test
@@ -42,7 +47,7 @@ public final class Golden {
                         + " ExhibitsDataTest compares the drawings as data");
         Path golden = GOLDENS.resolve(name + ".png");
         if ("write".equals(System.getProperty("goldens"))) {
-            Picture.write(got, golden);
+            writeSmall(got, golden);
             return;
         }
         Path actual = ACTUALS.resolve(name + ".actual.png");
@@ -63,6 +68,21 @@ public final class Golden {
             fail(
                     "%s: %d pixels of one tile differ from the golden; see %s and %s"
                             .formatted(name, difference.pixelsInTile(), actual, out));
+        }
+    }
+
+    /// With the strongest compression, because each version stays in the repository.
+    private static void writeSmall(BufferedImage picture, Path file) throws IOException {
+        ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
+        ImageWriteParam strongest = writer.getDefaultWriteParam();
+        strongest.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
+        strongest.setCompressionQuality(0);
+        try (OutputStream bytes = Files.newOutputStream(file);
+                ImageOutputStream out = ImageIO.createImageOutputStream(bytes)) {
+            writer.setOutput(out);
+            writer.write(null, new IIOImage(picture, null, null), strongest);
+        } finally {
+            writer.dispose();
         }
     }
 
