@@ -15,6 +15,7 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
@@ -24,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// Logs that are too large, or too many, to recover, delete or flush in one step.
+@Tag("slow")
 final class LargeLogsTest extends WithOneNode {
     private static final int BATCH_BYTES = 1 << 16;
     private static final int BATCHES = 4 * BYTES_MAX / BATCH_BYTES;

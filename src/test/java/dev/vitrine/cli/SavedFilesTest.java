@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /// Files as people save and type them are read, or refused with what to do instead.
+@Tag("slow")
 final class SavedFilesTest {
     private static final String LESSON =
             """

@@ -8,6 +8,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +24,7 @@ import java.util.stream.LongStream;
 
 /// Compacted logs under chance: a compacted log keeps the last value of every key, at its offset,
 /// and in order, through kills and losses of power in the middle of whatever it does.
+@Tag("slow")
 final class CompactionModelTest {
     private static final int STEPS = 120;
     private static final int KEYS = 12;

@@ -6,6 +6,7 @@ import dev.vitrine.projection.Projector;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,7 @@ import java.util.Set;
 
 /// What students read in recorded runs of lessons. The sentences are patterns, because another run
 /// has other leaders.
+@Tag("slow")
 final class ShortCauseOfLessonsTest {
     @ParameterizedTest
     @CsvSource(

@@ -13,6 +13,7 @@ import javafx.scene.SnapshotParameters;
 import javafx.scene.layout.StackPane;
 import javafx.scene.transform.Transform;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,6 +21,7 @@ import java.awt.image.BufferedImage;
 import java.util.List;
 
 /// Repainting only what changed gives the same picture as painting everything.
+@Tag("slow")
 class RepaintTest {
     /// A curve that is cut off at an area's edge is flattened at other points: a shade of its edge,
     /// of 255.
