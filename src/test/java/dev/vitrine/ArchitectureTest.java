@@ -24,6 +24,7 @@ import dev.vitrine.live.RetriedFiles;
 import dev.vitrine.text.Message;
 
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 
 /// Which packages may use each other, and what keeps runs repeatable. A failing rule prints its
 /// reason.
+@Tag("slow")
 final class ArchitectureTest {
     private static final JavaClasses CLASSES =
             new ClassFileImporter()

@@ -5,9 +5,11 @@ import static dev.vitrine.log.StepBudget.TASKS_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A topic with more partitions than one step may open.
+@Tag("slow")
 final class LargeChangesTest extends WithOneNode {
     private static final int PARTITIONS = 6 * TASKS_MAX + 1;
 

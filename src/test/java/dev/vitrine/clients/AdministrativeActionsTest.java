@@ -24,6 +24,7 @@ import dev.vitrine.workload.Workload;
 import dev.vitrine.workload.WorkloadException;
 
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// What a lesson asks an administrator for, as Kafka's own admin client finds it afterwards.
+@Tag("slow")
 class AdministrativeActionsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final ProducerPlan SHOP =

@@ -16,6 +16,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 
 /// Kafka's own clients find the cluster from one address, a broker's or a controller's, and
 /// whatever else is down.
+@Tag("slow")
 class BootstrapTest {
     private static final TopicPartition HERE = new TopicPartition("here", 0);
 

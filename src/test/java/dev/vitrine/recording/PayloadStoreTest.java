@@ -6,6 +6,7 @@ import dev.vitrine.live.CapturedBytes;
 import dev.vitrine.live.RequestResponse;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 
+@Tag("slow")
 class PayloadStoreTest {
     private static final int LENGTH = 1_000;
 

@@ -14,6 +14,7 @@ import dev.vitrine.ui.model.ChallengeModel.State;
 
 import javafx.scene.image.Image;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.Map;
 
 /// The picture of a challenge whose test has failed. After a change to the challenge, `mvn test
 /// -Dtest=ChallengeGoldenTest -Dmoments=write -Dgoldens=write` records it again.
+@Tag("slow")
 final class ChallengeGoldenTest {
     private static final String ID = "challenge-lost-payments";
     private static final Path RUNS = Path.of("src/test/resources/lessons");

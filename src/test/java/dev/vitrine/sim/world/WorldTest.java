@@ -11,6 +11,7 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+@Tag("slow")
 class WorldTest {
     private static final Network.Quality CALM = new Network.Quality(100, 1_000, 0, 0);
     private static final int NODES = 4;

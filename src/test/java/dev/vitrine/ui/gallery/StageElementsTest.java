@@ -12,6 +12,7 @@ import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Rules for every picture of the stage, in every size.
+@Tag("slow")
 class StageElementsTest {
     private static final double CONTRAST_MIN = 4.5;
     private static final double TEXT_SIZE_MIN = 11;

@@ -7,12 +7,14 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+@Tag("slow")
 class LimitsTest {
     /// Limits of what is entered, not of what is kept.
     private static final Set<String> OF_INPUT =
