@@ -39,4 +39,6 @@ module dev.vitrine {
             javafx.fxml;
     opens dev.vitrine.ui.panel to
             javafx.fxml;
+    opens dev.vitrine.ui.theme to
+            javafx.fxml;
 }
