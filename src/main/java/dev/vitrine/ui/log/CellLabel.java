@@ -22,8 +22,8 @@ public record CellLabel(String text, TextStyle style) {
     private static final List<TextStyle> LARGE =
             List.of(TextStyle.DISPLAY, TextStyle.HEADING, TextStyle.TITLE, TextStyle.STRONG);
 
-    /// A cell is so many times as wide and as high as the size of its letters. So the short names
-    /// of a row all have the same size.
+    /// A cell's width and height as multiples of its font size. This gives all short names in a row
+    /// the same size.
     private static final double WIDTH_IN_LETTERS = 3.1;
 
     private static final double HEIGHT_IN_LETTERS = 1.9;

@@ -14,7 +14,7 @@ public record OffsetWindow(
     /// The extra room for a line between small cells.
     public static final double AIR = 4;
 
-    /// In so many columns at the left, squares fade if the log has older records.
+    /// The number of columns at the left whose squares fade if the log has older records.
     public static final int FADED_COLUMNS = 2;
 
     /// The extra room for all breaks together.

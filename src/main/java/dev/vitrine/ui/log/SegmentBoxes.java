@@ -27,7 +27,7 @@ public record SegmentBoxes(LogRow row, LogTrack track, double top, double bottom
     private static final double EDGE = 1.5;
     private static final double WASH = 0.07;
 
-    /// The active segment has at least so many places, if the row has them.
+    /// The minimum number of places in the active segment, if the row has room.
     private static final int ACTIVE_PLACES = 3;
 
     /// One past the last place of the active segment.

@@ -46,7 +46,7 @@ record StageLogs(
         StageContent content,
         RecordContents contents,
         RecordHighlight wanted) {
-    /// Named cells leave so many columns free for the number of older records.
+    /// The columns that stay free before named cells, for the number of older records.
     private static final int NOTE_COLUMNS = 2;
 
     /// Where a row has room for its log.
