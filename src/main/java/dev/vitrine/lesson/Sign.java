@@ -13,6 +13,7 @@ public enum Sign {
     ISR("the frame around the in-sync replicas, or the marks on them"),
     COPY_LINE("the line from a leader to a follower"),
     BEHIND("how many records a follower lacks"),
+    COUNTDOWN("the clock on a follower, broker or member whose time runs out, or has run out"),
     BARRIER("a request or an answer that is held, cut or lost"),
     ANSWER("what a broker answered to a producer"),
     HIGH_WATERMARK("the line of the high watermark"),

@@ -115,6 +115,11 @@ public record ConsumerPlan(
                     ConsumerConfig.GROUP_REMOTE_ASSIGNOR_CONFIG,
                     ConsumerConfig.ISOLATION_LEVEL_CONFIG);
 
+    private static final List<String> TIMEOUTS =
+            List.of(
+                    ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG,
+                    ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG);
+
     public ConsumerPlan {
         topics = List.copyOf(topics);
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
@@ -171,6 +176,12 @@ public record ConsumerPlan(
         String instance = settings.get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
         if (instance != null) {
             shown.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, instance);
+        }
+        for (String name : group.isEmpty() ? List.<String>of() : TIMEOUTS) {
+            String value = settings.get(name);
+            if (value != null) {
+                shown.put(name, value);
+            }
         }
         return shown;
     }

@@ -29,12 +29,14 @@ public final class CausesFold implements Copyable {
     private final TransactionCauses transactions = new TransactionCauses(changes);
     private final ErrorCauses errors;
     private final ObstaclesFold obstacles;
+    private final TimeoutsFold timeouts;
 
     public CausesFold(SettingsFold settings) {
         this.settings = settings;
         this.metadata = new MetadataCauses(changes, settings);
         this.errors = new ErrorCauses(changes, settings, metadata);
         this.obstacles = new ObstaclesFold(settings);
+        this.timeouts = new TimeoutsFold(settings);
     }
 
     public List<ClusterChange> view() {
@@ -42,7 +44,7 @@ public final class CausesFold implements Copyable {
     }
 
     public Obstacles obstacles() {
-        return obstacles.view();
+        return obstacles.view(timeouts.view());
     }
 
     /// The newest change of that key, [ClusterChange#UNKNOWN] when there is none.
@@ -59,6 +61,7 @@ public final class CausesFold implements Copyable {
     }
 
     public void apply(Event event) {
+        timeouts.apply(event);
         switch (event) {
             case Event.NodeStarted e -> nodes.started(e);
             case Event.NodeConfigured e -> settings.configured(e);

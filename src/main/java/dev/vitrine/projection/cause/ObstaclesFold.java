@@ -12,6 +12,7 @@ import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
+import dev.vitrine.projection.snapshot.Timeouts;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +44,7 @@ final class ObstaclesFold implements Copyable {
         List<Fault> after = links.with(fault).faults();
         faults.removeIf(each -> !after.contains(each.fault()));
         if (after.contains(fault) && !links.faults().contains(fault)) {
-            faults.add(new LinkFault(fault, change));
+            faults.add(new LinkFault(fault, change, e.atMs()));
         }
     }
 
@@ -71,16 +72,18 @@ final class ObstaclesFold implements Copyable {
         joining.values().removeIf(each -> each == node);
     }
 
-    Obstacles view() {
+    Obstacles view(Timeouts timeouts) {
         String minInSync = settings.ofBrokers(SettingsFold.MIN_INSYNC_REPLICAS, "1");
         if (!view.linkFaults().equals(faults)
                 || !view.joining().equals(joining)
-                || !view.minInSync().equals(minInSync)) {
+                || !view.minInSync().equals(minInSync)
+                || !view.timeouts().equals(timeouts)) {
             view =
                     new Obstacles(
                             List.copyOf(faults),
                             Collections.unmodifiableMap(new TreeMap<>(joining)),
-                            minInSync);
+                            minInSync,
+                            timeouts);
         }
         return view;
     }

@@ -12,11 +12,14 @@ import java.util.Map;
 ///   took it; at most [SnapshotLimits#CLIENTS_MAX]
 /// @param minInSync `min.insync.replicas` of the topics that have no value of their own
 public record Obstacles(
-        List<LinkFault> linkFaults, Map<String, Integer> joining, String minInSync) {
-    public static final Obstacles NONE = new Obstacles(List.of(), Map.of(), "1");
+        List<LinkFault> linkFaults,
+        Map<String, Integer> joining,
+        String minInSync,
+        Timeouts timeouts) {
+    public static final Obstacles NONE = new Obstacles(List.of(), Map.of(), "1", Timeouts.NONE);
 
     /// @param change the number of the [ClusterChange] that began it
-    public record LinkFault(Fault.OfLinks fault, long change) {}
+    public record LinkFault(Fault.OfLinks fault, long change, long sinceMs) {}
 
     public boolean isJoining(String client, int coordinator) {
         return Integer.valueOf(coordinator).equals(joining.get(client));

@@ -55,6 +55,10 @@ record ClientSummary(
             ConsumerSummary consumer = new ConsumerSummary(content, client, state);
             asides = consumer.asides(detail);
             parts.addAll(consumer.parts(drawing, detail, width));
+            new Countdowns(content)
+                    .of(client)
+                    .filter(its -> its.isNamed() || detail.compareTo(ClientDetail.SHORT) <= 0)
+                    .ifPresent(its -> extras.add(its.part(drawing, width)));
             List<CardPart> order =
                     new ReadingOrder(drawing, content, contents, client, width).parts(received);
             boolean showsOrder =

@@ -138,6 +138,7 @@ record DrawingKey(
         }
         boolean ages =
                 now.nodes().stream().anyMatch(DrawingKey::isDown)
+                        || Countdowns.mayRun(now)
                         || now.clients().stream().anyMatch(client -> isStale(client, input))
                         || now.partitions().stream()
                                 .flatMap(partition -> partition.logs().stream())

@@ -8,6 +8,7 @@ import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
+import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -18,6 +19,7 @@ import dev.vitrine.ui.theme.Ink;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,11 +54,19 @@ record Replication(StageContent content, PartitionView partition) {
 
     /// Whether a fault holds or cuts the fetches of a running follower.
     boolean isStopped(int follower) {
+        return stoppedSinceMs(follower).isPresent();
+    }
+
+    OptionalLong stoppedSinceMs(int follower) {
+        if (!followers().contains(follower)) {
+            return OptionalLong.empty();
+        }
         LinkEnd from = LinkEnd.of(follower);
-        return followers().contains(follower)
-                && content.snapshot().diagnostics().obstacles().linkFaults().stream()
-                        .map(each -> Links.CLEAR.with(each.fault()))
-                        .anyMatch(links -> stops(links, from, LinkEnd.of(partition.leader())));
+        LinkEnd to = LinkEnd.of(partition.leader());
+        return content.snapshot().diagnostics().obstacles().linkFaults().stream()
+                .filter(each -> stops(Links.CLEAR.with(each.fault()), from, to))
+                .mapToLong(LinkFault::sinceMs)
+                .min();
     }
 
     /// Whether a frame is a follower's fetch, or the answer to one, that is held.

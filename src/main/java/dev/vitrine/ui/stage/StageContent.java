@@ -38,6 +38,7 @@ final class StageContent {
     private final List<ClientView> right = new ArrayList<>();
     private final ReadingGroups readingGroups;
     private ReaderRoom readerRoom = ReaderRoom.TIGHT;
+    private boolean isStill = true;
 
     /// @param ways the records that are on their way in a lesson
     StageContent(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
@@ -128,6 +129,16 @@ final class StageContent {
     /// Only for [StageLayout], before it draws.
     void setReaderRoom(ReaderRoom readerRoom) {
         this.readerRoom = readerRoom;
+    }
+
+    /// Whether the picture must not depend on its time.
+    boolean isStill() {
+        return isStill;
+    }
+
+    /// Only for [StageLayout], before it draws.
+    void setStill(boolean isStill) {
+        this.isStill = isStill;
     }
 
     StageOptions options() {

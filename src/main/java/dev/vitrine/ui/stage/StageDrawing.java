@@ -72,6 +72,7 @@ record StageDrawing(
         brokers.draw();
         InSyncFrame.aroundCards(below, above, content, geometry, brokers);
         CopyLines.draw(above, content, geometry);
+        Countdown.onBrokers(above, content, brokers);
         ClientPlaces places =
                 new ClientColumns(above, content, highlight, input.pointedOut(), received, contents)
                         .draw(geometry);

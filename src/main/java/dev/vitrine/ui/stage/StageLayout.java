@@ -227,6 +227,7 @@ public final class StageLayout implements DrawingSource {
     private Drawing drawn(DrawingInput input, TextMeasure measure) {
         StageContent content =
                 new StageContent(input.snapshot(), input.nowMs(), options, flow.ways());
+        content.setStill(input.isStill());
         if (content.brokers().isEmpty()) {
             hasShown = false;
             rested = null;

@@ -15,7 +15,8 @@
 ///    `SignLines`, which are as high as the `ReaderRoom` says: `RecordWords`, `ReadTicks`,
 ///    `PositionMarks`, `CommittedFlags` and `WaitingBrackets`. `Replication` has the facts for
 ///    `InSyncFrame`, `CopyLines`, `ReplicaWords` and `LogSigns` (`MissingRecords`,
-///    `DroppedRecords`, `MarkLines`), whose words take the `FreeRoom`
+///    `DroppedRecords`, `MarkLines`), whose words take the `FreeRoom`. `Countdowns` says which
+///    broker or client has a `Countdown`
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
 /// 7. `ClientColumns`: the columns at the sides, and the `ClientDetail` that fits. For each
 ///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with
