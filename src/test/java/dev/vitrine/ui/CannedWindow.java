@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.gallery.Exhibit;
@@ -9,8 +10,6 @@ import dev.vitrine.ui.gallery.Exhibits;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.model.ShownQuestion.Choice;
-
-import javafx.scene.Parent;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -73,10 +72,8 @@ final class CannedWindow {
     }
 
     static void settle(WindowParts window) {
-        Parent root = window.scene().getRoot();
-        root.applyCss();
-        root.layout();
-        root.layout();
+        ScaledRoot.settle(window.scene());
+        window.scene().getRoot().layout();
     }
 
     private static Exhibit moment() {

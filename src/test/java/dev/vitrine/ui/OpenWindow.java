@@ -4,6 +4,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.Box;
@@ -15,7 +16,6 @@ import dev.vitrine.ui.run.Session;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
-import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -252,10 +252,8 @@ final class OpenWindow implements AutoCloseable {
     }
 
     private Optional<Node> visible(String css) {
-        Parent root = window.scene().getRoot();
-        root.applyCss();
-        root.layout();
-        return root.lookupAll(css).stream()
+        ScaledRoot.settle(window.scene());
+        return window.scene().getRoot().lookupAll(css).stream()
                 .filter(each -> withParents(each).allMatch(Node::isVisible))
                 .findFirst();
     }
@@ -314,8 +312,7 @@ final class OpenWindow implements AutoCloseable {
 
     /// To be called on the JavaFX thread.
     Node node(String id) {
-        window.scene().getRoot().applyCss();
-        window.scene().getRoot().layout();
+        ScaledRoot.settle(window.scene());
         return Objects.requireNonNull(window.scene().lookup(id), id);
     }
 

@@ -4,6 +4,8 @@ import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.geometry.HPos;
 import javafx.geometry.VPos;
+import javafx.scene.Group;
+import javafx.scene.Scene;
 import javafx.scene.layout.Region;
 import javafx.scene.transform.Scale;
 
@@ -24,6 +26,10 @@ public final class ScaledRoot extends Region {
     static final double PROJECTOR_SHARE = 1.0 / 50;
 
     private final Region content;
+
+    /// For [#settle].
+    private final Group empty = new Group();
+
     private final Scale scale = new Scale(1, 1);
     private final ReadOnlyDoubleWrapper factor = new ReadOnlyDoubleWrapper(this, "factor", 1);
     private double wanted = 1;
@@ -31,7 +37,7 @@ public final class ScaledRoot extends Region {
 
     public ScaledRoot(Region content) {
         this.content = content;
-        getChildren().add(content);
+        getChildren().addAll(content, empty);
         content.getTransforms().add(scale);
     }
 
@@ -43,6 +49,14 @@ public final class ScaledRoot extends Region {
         smallest = smallestLetter;
         requestLayout();
         layoutChildren();
+    }
+
+    /// Styles and lays out a scene with such a root now, as its next frame would.
+    ///
+    /// `applyCss` would style all nodes again. Before a snapshot, JavaFX styles only those that
+    /// have changed, and the snapshot of an empty node costs nothing.
+    public static void settle(Scene scene) {
+        ((ScaledRoot) scene.getRoot()).empty.snapshot(null, null);
     }
 
     /// The current scale.

@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.VitrineWindow;
+import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
 import dev.vitrine.ui.common.WindowPreferences.Motion;
@@ -76,11 +77,9 @@ final class StillWindow implements AutoCloseable {
                                 varies || readsOnePartition(consumer, snapshot)
                                         ? history.newest(consumer, count, recordsMax)
                                         : List.of());
-        Parent root = window.scene().getRoot();
         for (int i = 0; i < StillRecords.DRAWINGS_MAX; i++) {
             window.layout().show(snapshot, StillSnapshots.laterMs(snapshot));
-            root.applyCss();
-            root.layout();
+            ScaledRoot.settle(window.scene());
         }
     }
 

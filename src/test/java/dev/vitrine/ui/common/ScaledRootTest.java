@@ -2,12 +2,19 @@ package dev.vitrine.ui.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.TextStyle;
+
+import javafx.scene.Scene;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 class ScaledRootTest {
@@ -34,6 +41,24 @@ class ScaledRootTest {
 
         assertThat(ScaledRoot.SMALLEST_LETTER * factor).isGreaterThanOrEqualTo(height / 50);
         assertThat(width / factor).isGreaterThanOrEqualTo(880);
+    }
+
+    @Test
+    void settlingStylesEachChange() {
+        List<Double> widths =
+                Fx.on(() -> {
+                    Region inner = new Region();
+                    Scene scene = new Scene(new ScaledRoot(new Pane(new Pane(inner))), 960, 540);
+                    List<Double> found = new ArrayList<>();
+                    for (int width : List.of(10, 20, 30)) {
+                        inner.setStyle("-fx-pref-width: " + width);
+                        ScaledRoot.settle(scene);
+                        found.add(inner.getWidth());
+                    }
+                    return found;
+                });
+
+        assertThat(widths).containsExactly(10.0, 20.0, 30.0);
     }
 
     @Test
