@@ -117,6 +117,11 @@ final class Keys {
         /// Whether the lesson view is shown. Then keys answer questions and go on in the lesson.
         boolean isLessonShown();
 
+        /// Whether the page of the course is shown. Then keys do nothing to what it covers.
+        boolean isCourseShown();
+
+        void closeCourse();
+
         /// Presses the lesson's main button.
         ///
         /// @return whether the lesson waits for it
@@ -180,6 +185,12 @@ final class Keys {
         if (lesson.isLecture()) {
             return;
         }
+        if (lesson.isCourseShown()) {
+            if (inCourse(code)) {
+                event.consume();
+            }
+            return;
+        }
         if (event.getCode() == KeyCode.F5) {
             lesson.lecture();
             event.consume();
@@ -206,6 +217,14 @@ final class Keys {
         if (done) {
             event.consume();
         }
+    }
+
+    private boolean inCourse(KeyCode code) {
+        return switch (code) {
+            case F1 -> done(window::toggleSheet);
+            case ESCAPE -> window.closeSheet() || done(lesson::closeCourse);
+            default -> false;
+        };
     }
 
     /// Space and Enter go on, unless they are meant for a control. A number field takes digits
@@ -240,7 +259,8 @@ final class Keys {
     private boolean shortcut(KeyEvent event) {
         return switch (event.getCode()) {
             case S -> done(window::savePicture);
-            case Z -> !isTyping(scene.getFocusOwner()) && done(run::undo);
+            case Z ->
+                    !lesson.isCourseShown() && !isTyping(scene.getFocusOwner()) && done(run::undo);
             case PLUS, EQUALS, ADD -> done(() -> window.enlarge(1));
             case MINUS, SUBTRACT -> done(() -> window.enlarge(-1));
             default -> false;
@@ -299,7 +319,7 @@ final class Keys {
     /// Keyboard layouts differ, so the typed character counts, not the key. A focused drawing
     /// handles its own zoom.
     private void typed(KeyEvent event) {
-        if (isTyping(scene.getFocusOwner()) || lesson.isLessonShown()) {
+        if (isTyping(scene.getFocusOwner()) || lesson.isLessonShown() || lesson.isCourseShown()) {
             return;
         }
         boolean zooms = isIn(scene.getFocusOwner(), DrawingView.class);

@@ -14,6 +14,7 @@ record LessonKeyActions(
         Lessons lessons,
         LessonLayout layout,
         LessonSidebar sidebar,
+        CourseSwitch course,
         Lecture presenter)
         implements Keys.LessonActions {
     @Override
@@ -29,6 +30,16 @@ record LessonKeyActions(
     @Override
     public boolean isLessonShown() {
         return layout.isShown();
+    }
+
+    @Override
+    public boolean isCourseShown() {
+        return course.isShown();
+    }
+
+    @Override
+    public void closeCourse() {
+        course.hide();
     }
 
     @Override

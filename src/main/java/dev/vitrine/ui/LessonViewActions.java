@@ -25,6 +25,7 @@ record LessonViewActions(
         ViewTabs tabs,
         TextExport exports,
         Supplier<LessonLayout> layout,
+        Runnable onLessons,
         Runnable onPresent)
         implements LessonView.Actions {
     @Override
@@ -87,7 +88,7 @@ record LessonViewActions(
 
     @Override
     public void showLessons() {
-        layout.get().toggleLessons();
+        onLessons.run();
     }
 
     @Override

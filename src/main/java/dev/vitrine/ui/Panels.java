@@ -111,7 +111,7 @@ final class Panels {
         StackPane.setAlignment(zoom, Pos.BOTTOM_RIGHT);
         StackPane.setMargin(zoom, new Insets(0, ZOOM_MARGIN, ZOOM_MARGIN, 0));
         BorderPane frame = regions.frame();
-        frame.setLeft(fold(Side.LEFT));
+        hasLesson.subscribe(isPlayed -> frame.setLeft(isPlayed ? fold(Side.LEFT) : null));
         frame.setRight(fold(Side.RIGHT));
         frame.setBottom(new VBox(new VBox(filmBar, timeBar), fold(Side.BOTTOM)));
         VBox top = new VBox(topBar, metrics);
@@ -126,7 +126,7 @@ final class Panels {
                         stage.requestFocus();
                     }
                 });
-        regions.root().getChildren().add(glossary);
+        regions.layouts().getChildren().add(glossary);
         Node left = fold(Side.LEFT).panel();
         focusOrder = () -> List.of(topBar, left, stage, inspector, timeBar, drawer.getCenter());
         followPreferences(frame);
@@ -181,10 +181,12 @@ final class Panels {
         FocusOrder.go(stage.getScene(), focusOrder.get(), step);
     }
 
-    /// Hides or shows a panel.
+    /// Hides or shows a panel. Free play has none on the left.
     void toggle(Side side) {
         CollapsiblePane fold = fold(side);
-        fold.openProperty().set(!fold.openProperty().get());
+        if (side != Side.LEFT || hasLesson.get()) {
+            fold.openProperty().set(!fold.openProperty().get());
+        }
     }
 
     /// Hides or shows the row of metrics.

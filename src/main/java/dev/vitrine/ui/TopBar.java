@@ -52,6 +52,7 @@ final class TopBar implements RunTitle {
     @FXML private ResponsiveRow row;
     @FXML private Label brand;
     @FXML private Button backToLesson;
+    @FXML private Button lessons;
     @FXML private Chip breadcrumb;
     @FXML private Chip timings;
     @FXML private Chip violated;
@@ -225,6 +226,17 @@ final class TopBar implements RunTitle {
     void backToLesson(String text) {
         backToLesson.setText(text);
         PanelParts.show(backToLesson, !text.isEmpty());
+        row.fit();
+    }
+
+    /// @param action shows the page of the course
+    void onLessons(Runnable action) {
+        lessons.setOnAction(event -> action.run());
+    }
+
+    /// Shows the button that leads to the course, or hides it.
+    void offerLessons(boolean shown) {
+        PanelParts.show(lessons, shown);
         row.fit();
     }
 

@@ -5,7 +5,6 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.panel.PanelIcon;
@@ -19,16 +18,14 @@ import javafx.scene.control.ToggleGroup;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// The menu for appearance, language and help. It is filled each time it opens.
+/// The menu for appearance and help. It is filled each time it opens.
 record ViewMenu(
         Appearance appearance,
         Panels panels,
         Overlays overlays,
-        Lessons lessons,
         Lecture lecture,
         Runnable savePicture) {
     /// @param glossary of the layout that has the button
@@ -77,15 +74,6 @@ record ViewMenu(
                         },
                 appearance::setMotion);
         items.add(new SeparatorMenuItem());
-        if (lessons.library().languages().size() > 1) {
-            addChoices(
-                    items,
-                    lessons.library().languages(),
-                    lessons.library().language(),
-                    ViewMenu::inItself,
-                    lessons::setLanguage);
-            items.add(new SeparatorMenuItem());
-        }
         items.add(
                 item(
                         say(
@@ -97,12 +85,6 @@ record ViewMenu(
         items.add(item(say("Keyboard shortcuts  (?)"), overlays::showKeys));
         items.add(item(say("About Vitrine"), overlays::showAbout));
         return items;
-    }
-
-    /// A language's name in that language: `Lessons: Deutsch`.
-    private static String inItself(String language) {
-        Locale locale = Locale.forLanguageTag(language);
-        return say("Lessons: %s", locale.getDisplayName(locale));
     }
 
     private static MenuItem item(String text, Runnable action) {

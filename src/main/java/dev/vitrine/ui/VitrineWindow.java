@@ -11,6 +11,7 @@ import dev.vitrine.ui.action.BrokerActions;
 import dev.vitrine.ui.action.FaultActions;
 import dev.vitrine.ui.action.InspectorActions;
 import dev.vitrine.ui.action.TimeActions;
+import dev.vitrine.ui.catalogue.CoursePage;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
@@ -19,7 +20,6 @@ import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.Challenges;
 import dev.vitrine.ui.course.FirstRun;
-import dev.vitrine.ui.course.GlossaryActions;
 import dev.vitrine.ui.course.LessonFocus;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
@@ -40,7 +40,6 @@ import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.panel.BusyNotice;
 import dev.vitrine.ui.panel.FaultForms;
 import dev.vitrine.ui.panel.InspectorPanel;
-import dev.vitrine.ui.panel.LessonList;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunFiles;
@@ -92,6 +91,7 @@ public final class VitrineWindow implements AutoCloseable {
     final Panels panels;
     final Lecture lecture;
     private final RunFollower follower;
+    final CourseSwitch course;
 
     /// The glossary over the panels. The lesson view has its own.
     final GlossaryPanel glossary;
@@ -144,8 +144,13 @@ public final class VitrineWindow implements AutoCloseable {
                 new StageRecordings(translated.folder(), commands, notifications::error);
         LessonViewActions actions =
                 new LessonViewActions(
-                        lessons, challenges, tabs, exports, this::layout, this::present);
-        GlossaryPanel lessonGlossary = glossary(stages);
+                        lessons,
+                        challenges,
+                        tabs,
+                        exports,
+                        this::layout,
+                        this::showCourse,
+                        this::present);
         layout =
                 new LessonLayout(
                         lesson,
@@ -155,11 +160,14 @@ public final class VitrineWindow implements AutoCloseable {
                         current,
                         brokers::act,
                         tabs.createPictures(),
-                        lessonList(own, lessonGlossary),
-                        lessonGlossary,
+                        glossary(stages),
                         notifications::cover);
         sessions.setLessonLayout(layout);
-        lessons.setOnStart(layout::open);
+        course = new CourseSwitch(regions, layout, view.stage(), () -> coursePage(own, stages));
+        lessons.setOnStart(() -> {
+            course.hide();
+            layout.open();
+        });
         lecture =
                 new Lecture(
                         lesson,
@@ -174,7 +182,6 @@ public final class VitrineWindow implements AutoCloseable {
                         lesson,
                         actions,
                         lessons::leave,
-                        lessonList(own, glossary),
                         glossary,
                         regions.frame().visibleProperty());
         panels =
@@ -187,7 +194,7 @@ public final class VitrineWindow implements AutoCloseable {
                         inspector,
                         tabs);
         panels.arrange(regions, bar.row(), notifications.pane(), films.bar(), timeBar, glossary);
-        regions.root().getChildren().addAll(layout.view(), busy);
+        regions.layouts().getChildren().addAll(layout.view(), busy);
         regions.root().getChildren().add(overlays.node());
         regions.root().getChildren().add(lecture.cover());
         follower =
@@ -203,14 +210,19 @@ public final class VitrineWindow implements AutoCloseable {
                 lesson, lessons.catalogueProperty(), stages, file -> lessons.start(file, 1));
     }
 
-    private LessonList lessonList(UserLessons own, GlossaryPanel words) {
-        return new LessonList(
-                lesson.languageProperty(),
-                lessons.catalogueProperty(),
-                lessons.chosenProperty(),
-                lessons::start,
-                own,
-                new GlossaryActions(lesson, words));
+    private CoursePage coursePage(UserLessons own, StageRecordings stages) {
+        CoursePage page =
+                new CoursePage(
+                        lesson,
+                        lessons.catalogueProperty(),
+                        lessons.chosenProperty(),
+                        glossary(stages),
+                        new CourseActions(lessons, own, stages, layout, course),
+                        notifications::cover);
+        appearance.onChange(style -> page.applyTheme(style.theme(), style.factor()));
+        viewMenu().fill(page.look(), page.glossary());
+        new LanguageMenu(lesson, lessons, layout).fill(page.language());
+        return page;
     }
 
     private void connectParts() {
@@ -220,6 +232,7 @@ public final class VitrineWindow implements AutoCloseable {
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);
         layout.onExplore(lecture::end);
+        lesson.lectureProperty().subscribe(course::hide);
         appearance.onChange(style -> {
             films.setTheme(style.theme());
             layout.applyTheme(style);
@@ -238,15 +251,33 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onTimings(overlays::showTimings);
         bar.onViolated(tabs::openChecks);
         bar.onCopied(notifications::info, view.model()::snapshot);
+        bar.onLessons(course::show);
+        lesson.phaseProperty().subscribe(phase -> bar.offerLessons(phase == Phase.IDLE));
         bar.onBackToLesson(layout::open);
         layout.onOpen(() -> bar.backToLesson(""));
         layout.onExplore(() -> bar.backToLesson("‹ " + say("Back to the lesson")));
         lessons.setOnLeave(() -> bar.backToLesson(""));
     }
 
+    private ViewMenu viewMenu() {
+        return new ViewMenu(appearance, panels, overlays, lecture, this::savePicture);
+    }
+
+    private void savePicture() {
+        PictureExport.ask(scene, appearance, files, notifications);
+    }
+
+    /// The glossary of what is shown.
+    GlossaryPanel shownGlossary() {
+        if (course.isShown()) {
+            return course.page().glossary();
+        }
+        return layout.isShown() ? layout.view().glossary() : glossary;
+    }
+
     private void connectMenusAndKeys() {
-        Runnable savePicture = () -> PictureExport.ask(scene, appearance, files, notifications);
-        ViewMenu menu = new ViewMenu(appearance, panels, overlays, lessons, lecture, savePicture);
+        new LanguageMenu(lesson, lessons, layout).fill(layout.view().language());
+        ViewMenu menu = viewMenu();
         menu.fill(bar.viewMenu(), glossary);
         menu.fill(layout.view().look(), layout.view().glossary());
         KeyActions runKeys =
@@ -266,10 +297,10 @@ public final class VitrineWindow implements AutoCloseable {
                         panels,
                         tabs,
                         overlays,
-                        () -> layout.isShown() ? layout.view().glossary() : glossary,
-                        savePicture);
+                        this::shownGlossary,
+                        this::savePicture);
         LessonKeyActions lessonKeys =
-                new LessonKeyActions(lesson, lessons, layout, sidebar, lecture);
+                new LessonKeyActions(lesson, lessons, layout, sidebar, course, lecture);
         new Keys(scene, runKeys, windowKeys, lessonKeys).install();
     }
 
@@ -283,10 +314,14 @@ public final class VitrineWindow implements AutoCloseable {
         view.show(view.model().snapshot(), view.model().nowMs());
     }
 
-    // Two parts need another one that is created after them.
+    // Some parts need another one that is created after them.
 
     private void showError(String sentence) {
         notifications.error(sentence);
+    }
+
+    private void showCourse() {
+        course.show();
     }
 
     private void present() {
@@ -314,7 +349,8 @@ public final class VitrineWindow implements AutoCloseable {
     /// Shows the window and starts the cluster.
     void open(Stage on) {
         show(on);
-        new FirstRun(lessons, sessions, layout, runFiles, bar, preferences).start(options);
+        new FirstRun(lessons, sessions, layout, runFiles, bar, preferences, course::show)
+                .start(options);
         follower.onTick();
     }
 

@@ -10,6 +10,7 @@ import javafx.scene.layout.StackPane;
 @SuppressWarnings("NullAway.Init")
 final class WindowRegions {
     @FXML private StackPane root;
+    @FXML private StackPane layouts;
     @FXML private BorderPane frame;
     @FXML private StackPane stagePlace;
 
@@ -20,6 +21,11 @@ final class WindowRegions {
     /// The root. Pages and forms that cover the window are added to it.
     StackPane root() {
         return root;
+    }
+
+    /// Has the lesson view and the layout with all panels.
+    StackPane layouts() {
+        return layouts;
     }
 
     /// The stage and the panels around it.

@@ -101,7 +101,7 @@ final class GlossaryJourneyTest {
     }
 
     @Test
-    void lessonStartsFromTheGlossaryOfTheExplorer() {
+    void lessonStartsFromTheGlossaryOfTheCourse() {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             Await.until(
                     "the list", () -> open.window().lessons().catalogueProperty().get() != null);
@@ -110,17 +110,18 @@ final class GlossaryJourneyTest {
             assertThat(lessons.matching("acks").find("acks-zero")).isPresent();
             assertThat(lessons.matching("lag").find("four-cooks")).isPresent();
             assertThat(lessons.matching("lag").find("first-record")).isEmpty();
-            open.robot.clickOn("#more-lessons").clickOn("#open-words");
+            open.click("#all-lessons");
+            open.click("#open-words");
             GlossaryPanel glossary = open.window().glossary();
             Await.until("the glossary", glossary::isVisible);
 
-            open.robot.clickOn("#word-search");
+            open.click("#word-search");
             Await.until(
                     "the focus in the search",
                     () -> open.window().scene().getFocusOwner() instanceof TextField);
             open.robot.write("ISR");
             Await.until("its meaning", () -> text(glossary, "#meaning").contains("in-sync"));
-            open.robot.clickOn("#with-kill-the-leader");
+            open.click("#with-kill-the-leader");
             Await.until(
                     "the lesson",
                     () ->

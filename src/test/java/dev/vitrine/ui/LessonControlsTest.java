@@ -134,7 +134,10 @@ final class LessonControlsTest {
                             "");
             model.leave();
             window.lessons().show(new Catalogue(List.of(new Catalogue.Part("", "", List.of(own)))));
-            window.layout().view().showLessons(true);
+            window.course().show();
+            CannedWindow.settle(window);
+            assertThat(ScreenTexts.visible(window.course().page())).contains("my_title");
+            window.course().hide();
             model.welcomeProperty().set(new LessonModel.Welcome(true, "my_title", 4, 1));
             assertUnderscoresAreShown(window);
 

@@ -105,7 +105,7 @@ class LessonGoldenTest {
     @Test
     void twentyLessonsAreListed() throws IOException {
         check(
-                "lesson-list-light",
+                "course-light",
                 WindowPreferences.Look.LIGHT,
                 1_280,
                 720,
@@ -113,6 +113,7 @@ class LessonGoldenTest {
                     window.lesson().leave();
                     window.bar().breadcrumb(() -> "Free play");
                     window.lessons().show(catalogue());
+                    window.course().show();
                 });
     }
 

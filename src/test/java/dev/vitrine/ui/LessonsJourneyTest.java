@@ -54,18 +54,20 @@ final class LessonsJourneyTest {
 
             open.exploreFreely();
             open.press("#leave-lesson");
-            Await.until(
-                    "the list", () -> open.window().scene().lookup("#resume-first-record") != null);
-            assertThat(Fx.on(() -> zoom(open))).endsWith("auto");
-            Fx.on(() -> {
-                open.window().lessons().setLanguage("de");
-                return 0;
-            });
+            Await.until("free play", () -> zoom(open).endsWith("auto"));
+            open.click("#all-lessons");
+            Await.until("the card", () -> spoken(open, "first-record").contains("chapter 2 of"));
+            open.choose("#course-language", "language-de");
             String german = new LessonLibrary(Path.of("scenarios"), "de").read(SHIPPED).title();
             Await.until(
-                    "the list in German",
-                    () -> ((Labeled) open.node("#lesson-first-record")).getText().equals(german));
+                    "the card in German", () -> spoken(open, "first-record").startsWith(german));
         }
+    }
+
+    private static String spoken(OpenWindow open, String lesson) {
+        return open.has("#lesson-" + lesson)
+                ? open.node("#lesson-" + lesson).getAccessibleText()
+                : "";
     }
 
     private static String zoom(OpenWindow open) {
@@ -85,9 +87,7 @@ final class LessonsJourneyTest {
             open.addOrdersAndAProducer();
             Path mine = folder.resolve("my-first-cluster.json");
             save(open, mine);
-            Await.until(
-                    "it is listed",
-                    () -> open.window().scene().lookup("#start-my-first-cluster") != null);
+            Await.until("it is listed", () -> lastLessons(open).contains("my-first-cluster"));
             Lesson saved = LessonReader.read(mine);
             assertThat(saved.title()).isEqualTo("My first cluster");
             assertThat(saved.chapters().getFirst().steps())
@@ -103,11 +103,12 @@ final class LessonsJourneyTest {
 
             Path copy = folder.resolve("copy.json");
             open.means(copy);
-            open.press("#lesson-first-record");
-            open.choose("#more-lessons", "copy-lesson");
+            open.click("#all-lessons");
+            open.click("#more-first-record");
+            open.robot.clickOn("#copy-lesson");
             Await.until(
                     "the copy is listed",
-                    () -> open.window().scene().lookup("#start-copy") != null);
+                    () -> open.window().scene().lookup("#lesson-copy") != null);
             assertThat(LessonReader.read(copy).chapters())
                     .isEqualTo(LessonReader.read(SHIPPED).chapters());
             Await.until(
@@ -115,12 +116,12 @@ final class LessonsJourneyTest {
                     () -> Files.isRegularFile(folder.resolve("schema.json")));
 
             Files.writeString(copy, Files.readString(copy).replace("\"narrate\"", "\"narrates\""));
-            open.press("#start-copy");
+            open.press("#lesson-copy");
             Await.until(
                     "what is wrong", () -> open.window().scene().lookup("#lesson-trouble") != null);
             assertThat(Fx.on(() -> ((Label) open.node("#lesson-trouble")).getText()))
                     .matches("copy\\.json:\\d+:\\d+: .*narrates.*");
-            assertThat(Fx.on(() -> own(open))).containsExactly("copy", "my-first-cluster");
+            assertThat(Fx.on(() -> lastLessons(open))).containsExactly("copy", "my-first-cluster");
         }
     }
 
@@ -132,6 +133,7 @@ final class LessonsJourneyTest {
         Files.writeString(folder.resolve("de/phrases.json"), "{ \"More\": }");
         try (OpenWindow open = OpenWindow.ofThreeBrokers(0, new LessonLibrary(folder, "de"))) {
             Await.until("the phrases' trouble", () -> isSaid(open, "de/phrases.json:1:"));
+            open.click("#all-lessons");
             Await.until("the list", () -> isListed(open));
 
             Files.writeString(folder.resolve("course.json"), "{ \"parts\": }");
@@ -152,7 +154,7 @@ final class LessonsJourneyTest {
         return open.window().scene().lookup("#lesson-first-record") != null;
     }
 
-    private static List<String> own(OpenWindow open) {
+    private static List<String> lastLessons(OpenWindow open) {
         Catalogue all = open.window().lessons().catalogueProperty().get();
         return all == null
                 ? List.of()

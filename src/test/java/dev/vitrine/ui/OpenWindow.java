@@ -116,12 +116,12 @@ final class OpenWindow implements AutoCloseable {
         return opened;
     }
 
-    /// Starts a lesson as people do: on the first screen, from the list, with the mouse.
+    /// Starts a lesson as people do: on the first screen, from the course, with the mouse.
     static OpenWindow withLesson(String id, LessonLibrary lessons) {
         OpenWindow opened =
                 with(new StartOptions(3, 0, null, null, 1, null, null, true, null), lessons);
         opened.click("#to-lessons");
-        opened.startFromList(id);
+        opened.startFromCourse(id);
         Await.until(
                 "the lesson " + id,
                 () -> {
@@ -227,16 +227,16 @@ final class OpenWindow implements AutoCloseable {
         Await.until("the end of " + form, () -> window.scene().lookup(form) == null);
     }
 
-    /// Chooses a lesson in the list, and starts it.
+    /// Starts a lesson from free play, and shows all panels around it.
     void startLesson(String id) {
-        startFromList(id);
+        click("#all-lessons");
+        startFromCourse(id);
         exploreFreely();
     }
 
-    /// Clicks a lesson in the list that is shown, and then its button.
-    private void startFromList(String id) {
+    /// Clicks a lesson's card on the page of the course.
+    void startFromCourse(String id) {
         click("#lesson-" + id);
-        click("#start-" + id);
         Await.until("the lesson view", () -> window.layout().isShown());
     }
 

@@ -42,7 +42,8 @@ final class SavedAnswersJourneyTest {
         Files.writeString(folder.resolve("own.json"), LESSON);
         try (OpenWindow open =
                 OpenWindow.ofThreeBrokers(0, new LessonLibrary(folder, LessonLibrary.ENGLISH))) {
-            open.click("#start-own");
+            open.click("#all-lessons");
+            open.startFromCourse("own");
             answer(open, 2);
             open.click("#start-again");
             answer(open, 1);

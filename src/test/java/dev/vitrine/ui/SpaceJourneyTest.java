@@ -27,10 +27,14 @@ final class SpaceJourneyTest {
     void spaceGoesOnAfterClicksAndPressesAButtonAfterTab() {
         try (OpenWindow open = OpenWindow.withLesson("first-record", LESSONS)) {
             goesOnWithSpace(open);
-            for (String button : List.of("#show-checks", "#to-lessons", "#step-1-1")) {
+            for (String button : List.of("#show-checks", "#step-1-1")) {
                 open.click(button);
                 goesOnWithSpace(open);
             }
+
+            open.click("#to-lessons");
+            open.click("#leave-course");
+            goesOnWithSpace(open);
 
             ToggleButton slow = Fx.on(() -> (ToggleButton) open.node("#half-speed"));
             for (int i = 0; i < TABS_MAX && !Fx.on(slow::isFocused); i++) {
@@ -44,13 +48,12 @@ final class SpaceJourneyTest {
     private static void goesOnWithSpace(OpenWindow open) {
         LessonModel lesson = open.window().lesson();
         Await.until("the button", () -> lesson.promptProperty().get() != LessonModel.Prompt.NONE);
-        boolean showsList = Fx.on(() -> open.window().layout().view().showsLessons());
         String before = Fx.on(() -> place(lesson));
 
         open.robot.type(KeyCode.SPACE);
 
         Await.until("the lesson goes on", () -> !place(lesson).equals(before));
-        assertThat(Fx.on(() -> open.window().layout().view().showsLessons())).isEqualTo(showsList);
+        assertThat(Fx.on(() -> open.window().course().isShown())).isFalse();
     }
 
     private static String place(LessonModel lesson) {

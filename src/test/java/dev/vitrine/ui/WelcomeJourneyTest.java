@@ -88,15 +88,31 @@ final class WelcomeJourneyTest {
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
             Await.until("the next lesson", () -> !text(open, "#main-button").isEmpty());
             open.robot.type(KeyCode.SPACE);
+            LessonModel lesson = open.window().lesson();
             Await.until(
-                    "the first lesson", () -> open.window().lesson().chapterProperty().get() == 1);
+                    "the first lesson",
+                    () ->
+                            lesson.welcomeProperty().get() == null
+                                    && lesson.chapterProperty().get() == 1);
         }
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
+            Await.until("the course", () -> open.has("#lesson-first-record"));
+            assertThat(Fx.on(() -> open.node("#lesson-first-record").getAccessibleText()))
+                    .contains("chapter 1 of");
+            open.robot.type(KeyCode.ESCAPE);
             Await.until(
                     "the way back",
                     () -> text(open, "#main-button").equals("Go on with “The first record”"));
-            assertThat(Fx.on(() -> open.node("#all-lessons").isVisible())).isTrue();
-            open.robot.clickOn("#explore");
+            open.click("#language");
+            open.robot.clickOn("#language-de");
+            Await.until(
+                    "the first screen in German",
+                    () ->
+                            ScreenTexts.visible(open.window().layout().view()).stream()
+                                    .anyMatch(each -> each.contains("Küche")));
+            assertThat(Fx.on(() -> text(open, "#language"))).isEqualTo("Deutsch");
+            open.click("#to-lessons");
+            open.click("#course-explore");
             Await.until("it is stored", () -> isLeftInExplore());
         }
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {

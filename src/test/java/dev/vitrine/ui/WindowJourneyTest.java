@@ -105,9 +105,9 @@ final class WindowJourneyTest {
     @Tag("slow")
     void panelsFoldAndTheStageGetsTheRoom() {
         double before = Fx.on(() -> open.window().stage().getWidth());
-        open.robot.type(KeyCode.F7);
+        open.robot.type(KeyCode.F9);
         Await.until("a wider stage", () -> open.window().stage().getWidth() > before + 200);
-        open.robot.clickOn("#unfold-left");
+        open.robot.clickOn("#unfold-right");
         Await.until("as before", () -> open.window().stage().getWidth() == before);
     }
 

@@ -72,6 +72,10 @@ final class WindowParts implements AutoCloseable {
         return window.lessons;
     }
 
+    CourseSwitch course() {
+        return window.course;
+    }
+
     Lecture lecture() {
         return window.lecture;
     }
@@ -126,7 +130,7 @@ final class WindowParts implements AutoCloseable {
 
     /// The glossary of the layout that is shown.
     GlossaryPanel glossary() {
-        return layout().isShown() ? layout().view().glossary() : window.glossary;
+        return window.shownGlossary();
     }
 
     /// Null while the cluster starts.

@@ -16,7 +16,8 @@ public record FirstRun(
         LessonLayout layout,
         RunFiles files,
         RunTitle title,
-        WindowPreferences preferences) {
+        WindowPreferences preferences,
+        Runnable showCourse) {
     /// Also stores the user's layout from now on, for the next start.
     public void start(StartOptions options) {
         lessons.begin();
@@ -33,14 +34,17 @@ public record FirstRun(
                         isShown -> preferences.layout(isShown ? Layout.LESSONS : Layout.EXPLORE));
     }
 
-    /// Opens the first screen, unless the user wants to explore.
+    /// Opens the first screen, unless the user wants to explore. A user who comes back sees the
+    /// course in front of it.
     private boolean welcomes(StartOptions options) {
         boolean explores = preferences.layout().equals(Optional.of(Layout.EXPLORE));
         if (!options.welcomes() || explores || !lessons.welcome()) {
             return false;
         }
         layout.open();
-        layout.view().showLessons(!preferences.isFirstVisit());
+        if (!preferences.isFirstVisit()) {
+            showCourse.run();
+        }
         return true;
     }
 }

@@ -22,7 +22,6 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.panel.LessonList;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.stage.ReceivedRecords;
@@ -109,7 +108,6 @@ public final class LessonLayout {
     /// @param actions what the student can do beside the stage
     /// @param brokers carries out a button on a broker's card
     /// @param pictures the views that a step can show beside the stage
-    /// @param lessons the list of all lessons
     /// @param glossary opens beside the stage
     /// @param covered covers a node with the window's messages
     public LessonLayout(
@@ -120,7 +118,6 @@ public final class LessonLayout {
             CurrentSession current,
             Consumer<DrawingAction> brokers,
             List<View> pictures,
-            LessonList lessons,
             GlossaryPanel glossary,
             UnaryOperator<Node> covered) {
         this.model = model;
@@ -134,7 +131,7 @@ public final class LessonLayout {
         stage.setId("lesson-stage");
         stage.setOnAction(this::act);
         stage.setOnPick(this::pick);
-        view = new LessonView(model, actions, stage, lessons, glossary, covered);
+        view = new LessonView(model, actions, stage, glossary, covered);
         view.setVisible(false);
         view.managedProperty().bind(view.visibleProperty());
         explore.managedProperty().bind(explore.visibleProperty());
@@ -268,10 +265,6 @@ public final class LessonLayout {
             show(snapshot, nowMs);
             view.focusText();
         }
-    }
-
-    public void toggleLessons() {
-        view.showLessons(!view.showsLessons());
     }
 
     /// Delays the picture.

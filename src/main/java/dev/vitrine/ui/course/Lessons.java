@@ -110,7 +110,7 @@ public final class Lessons {
         return catalogue.getReadOnlyProperty();
     }
 
-    /// The expanded lesson of the list; null for the next one to do.
+    /// The file that the user has opened or saved, until the page of the course has shown it.
     public ObjectProperty<@Nullable Path> chosenProperty() {
         return chosen;
     }

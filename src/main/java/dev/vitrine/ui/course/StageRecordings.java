@@ -12,6 +12,7 @@ import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.glossary.RecordedStages;
+import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.workload.GroupPosition;
@@ -21,21 +22,22 @@ import dev.vitrine.workload.RecordId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// The recordings for the pictures of the glossary, in the folder `pictures` beside the lessons.
-/// Each is read once, when it is first needed. For the JavaFX thread.
+/// The recordings for the pictures of the glossary and of the course, in the folder `pictures`
+/// beside the lessons. Each is read once, when it is first needed. For the JavaFX thread.
 public final class StageRecordings implements RecordedStages {
     static final String FOLDER = "pictures";
 
-    /// Longer logs are not read to their end. The pictures have up to twenty records.
+    /// Only so many of the newest records of a log are read.
     private static final int RECORDS_MAX = 200;
 
-    private final Path folder;
+    private final Path lessons;
     private final Commands commands;
     private final Consumer<String> failures;
     private final Map<String, CompletableFuture<RecordedStage>> known = new HashMap<>();
@@ -43,9 +45,23 @@ public final class StageRecordings implements RecordedStages {
     /// @param lessons the folder of the lessons
     /// @param failures receives a sentence if a file cannot be read
     public StageRecordings(Path lessons, Commands commands, Consumer<String> failures) {
-        this.folder = lessons.resolve(FOLDER);
+        this.lessons = lessons;
         this.commands = commands;
         this.failures = failures;
+    }
+
+    /// The name of the recording for a lesson's card.
+    public static String runOf(Path lesson) {
+        return "course/" + Catalogue.idOf(lesson);
+    }
+
+    /// Whether a lesson has such a recording. A file in another folder has none, whatever its name.
+    public boolean hasRunOf(Path lesson) {
+        return lessons.equals(lesson.getParent()) && Files.isRegularFile(file(runOf(lesson)));
+    }
+
+    private Path file(String name) {
+        return lessons.resolve(FOLDER).resolve(name + RecordingFile.SUFFIX);
     }
 
     @Override
@@ -54,7 +70,7 @@ public final class StageRecordings implements RecordedStages {
     }
 
     private CompletableFuture<RecordedStage> begin(String name) {
-        Path file = folder.resolve(name + RecordingFile.SUFFIX);
+        Path file = file(name);
         CompletableFuture<RecordedStage> stage = commands.ask(() -> read(file));
         Futures.whenDone(
                 stage,
@@ -85,7 +101,8 @@ public final class StageRecordings implements RecordedStages {
             for (PartitionView partition : snapshot.partitions()) {
                 TopicPartition id = partition.id();
                 for (ReplicaView log : partition.logs()) {
-                    LogRange range = end.records(id, log.node(), log.logStartOffset(), RECORDS_MAX);
+                    long from = Math.max(log.logStartOffset(), log.logEndOffset() - RECORDS_MAX);
+                    LogRange range = end.records(id, log.node(), from, RECORDS_MAX);
                     logs.put(new Replica(id, log.node()), range);
                 }
             }

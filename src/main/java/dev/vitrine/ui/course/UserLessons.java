@@ -11,7 +11,6 @@ import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.panel.LessonList;
 import dev.vitrine.ui.run.Branch.Script;
 import dev.vitrine.ui.run.TimeTravel;
 
@@ -22,7 +21,7 @@ import java.util.function.Function;
 
 /// The user's own lessons: saved actions, copies and new lessons. Lessons that are part of Vitrine
 /// are never changed. All methods are for the JavaFX thread.
-public final class UserLessons implements LessonList.Files {
+public final class UserLessons {
     private static final ExtensionFilter LESSON = new ExtensionFilter(english("Lesson"), "*.json");
     private static final String LEVEL_OF_FREE_PLAY = "basics";
 
@@ -48,7 +47,7 @@ public final class UserLessons implements LessonList.Files {
         this.notifications = notifications;
     }
 
-    @Override
+    /// Adds a file that the user chooses to the course.
     public void open() {
         Path file = files.toRead(LESSON);
         if (file != null) {
@@ -56,14 +55,13 @@ public final class UserLessons implements LessonList.Files {
         }
     }
 
-    @Override
     public void copy(Path lesson) {
         save(
                 Catalogue.idOf(lesson) + "-copy.json",
                 to -> LessonWriter.write(lessons.library().open(lesson)));
     }
 
-    @Override
+    /// Creates a lesson that shows what a step can do.
     public void create() {
         save("my-lesson.json", to -> lessons.library().template());
     }

@@ -38,6 +38,7 @@ final class LessonHeader extends HBox {
     private final Button startOver = new Button();
     private final Button present = new Button();
     private final Button explore = new Button();
+    private final MenuButton language = new MenuButton();
     private final MenuButton look = new MenuButton();
 
     LessonHeader(LessonModel model, LessonView.Actions actions) {
@@ -60,12 +61,13 @@ final class LessonHeader extends HBox {
         startOver.setOnAction(event -> actions.goTo(1, 1));
         present.setId("present");
         present.setOnAction(event -> actions.present());
+        language.setId("language");
         explore.setId("explore");
         explore.setOnAction(event -> actions.explore());
         getChildren()
                 .addAll(
                         lessons, title, progress, gap, hint, startOver, halfSpeed, checks, words,
-                        present, explore, look);
+                        present, language, explore, look);
         for (Node each : getChildren()) {
             boolean shrinks = each.equals(title) || each.equals(gap) || each.equals(progress);
             if (!shrinks && each instanceof Region region) {
@@ -85,7 +87,11 @@ final class LessonHeader extends HBox {
         arrange();
     }
 
-    /// The menu for appearance, language and help.
+    MenuButton language() {
+        return language;
+    }
+
+    /// The menu for appearance and help.
     MenuButton look() {
         return look;
     }
@@ -113,6 +119,7 @@ final class LessonHeader extends HBox {
         words.setText(say("Words"));
         present.setText(say("Present"));
         show(present, welcome == null);
+        show(language, welcome != null);
         explore.setText(say("Explore freely"));
         Challenge challenge = model.challenge().challenge();
         int hints = challenge == null ? 0 : challenge.hints().size();

@@ -8,7 +8,6 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.ShownQuestion;
-import dev.vitrine.ui.panel.LessonList;
 import dev.vitrine.ui.panel.PanelIcon;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PanelStyles;
@@ -28,13 +27,11 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 
-/// The left side of the layout with all panels: the parts of the lesson view in a narrow column, or
-/// the list of lessons while none is played.
+/// The left side of the layout with all panels: the parts of the lesson view in a narrow column.
 public final class LessonSidebar extends VBox {
     private static final double WIDTH = 290;
 
     private final LessonModel model;
-    private final LessonList lessons;
     private final ObservableBooleanValue isShown;
     private final Label heading = PanelParts.heading("");
     private final Label title = PanelParts.text("", Styles.TITLE);
@@ -56,11 +53,9 @@ public final class LessonSidebar extends VBox {
             LessonModel model,
             LessonView.Actions actions,
             Runnable onLeave,
-            LessonList lessons,
             GlossaryPanel glossary,
             ObservableBooleanValue isShown) {
         this.model = model;
-        this.lessons = lessons;
         this.isShown = isShown;
         strip = new LessonStrip(model, glossary, actions, true);
         ending = new EndingPage(model, glossary, actions, true);
@@ -98,7 +93,6 @@ public final class LessonSidebar extends VBox {
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.getStyleClass().add(PanelStyles.QUIET);
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        VBox.setVgrow(lessons, Priority.ALWAYS);
         for (Observable each :
                 List.of(
                         isShown,
@@ -119,7 +113,7 @@ public final class LessonSidebar extends VBox {
         restart.getTooltip().setText(restart.getAccessibleText());
         Phase phase = model.phaseProperty().get();
         Lesson lesson = model.lessonProperty().get();
-        heading.setAccessibleText(phase == Phase.IDLE ? say("Lessons") : say("Lesson"));
+        heading.setAccessibleText(say("Lesson"));
         title.setText(model.titleProperty().get());
         int number = model.chapterProperty().get();
         chapter.setVisible(model.welcomeProperty().get() == null && number > 0);
@@ -134,9 +128,9 @@ public final class LessonSidebar extends VBox {
         leave.setText(phase == Phase.RUNNING ? say("Leave") : say("Return to free play"));
         // Parts that are not in the scene are not styled or laid out, which is slow.
         List<Node> parts =
-                phase == Phase.IDLE
-                        ? List.of(heading, lessons)
-                        : isShown.get() ? List.of(heading, scroll, ending.next, foot) : List.of();
+                phase != Phase.IDLE && isShown.get()
+                        ? List.of(heading, scroll, ending.next, foot)
+                        : List.of();
         if (!getChildren().equals(parts)) {
             getChildren().setAll(parts);
             revealText();

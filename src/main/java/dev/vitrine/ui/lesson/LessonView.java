@@ -10,10 +10,8 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.panel.LessonList;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
 
@@ -61,7 +59,6 @@ public final class LessonView extends BorderPane {
 
     private static final double ENDING_SHARE = 0.5;
     private static final double CHALLENGE_SHARE = 0.33;
-    private static final double LIST_WIDTH = 330;
 
     /// Height of the smallest letters of a drawing.
     private static final double SMALLEST_DRAWN =
@@ -104,12 +101,12 @@ public final class LessonView extends BorderPane {
         /// @param keepsRun whether the answers since the lesson last started stay
         void forgetAnswers(boolean keepsRun);
 
-        /// The lesson with this id, if the list has it.
+        /// The lesson with this id, if the course has it.
         Optional<Entry> find(String id);
 
         void start(Path lesson);
 
-        /// Shows or hides the list of lessons.
+        /// Shows the page of the course.
         void showLessons();
 
         /// Shows all that led to what just happened.
@@ -150,19 +147,16 @@ public final class LessonView extends BorderPane {
     private final DrawingView picture = new DrawingView(new StageLayout());
     private final ScaledDrawing scaledPicture = new ScaledDrawing(picture);
     private final VBox pictures = new VBox();
-    private final VBox lessons;
     private boolean hasPicture;
     private boolean isAlone;
 
     /// @param stage draws the cluster for the lesson
-    /// @param lessons the list of all lessons
     /// @param glossary opens beside the stage
     /// @param covered covers a node with the window's messages
     public LessonView(
             LessonModel model,
             Actions actions,
             DrawingView stage,
-            LessonList lessons,
             GlossaryPanel glossary,
             UnaryOperator<Node> covered) {
         this.model = model;
@@ -191,11 +185,6 @@ public final class LessonView extends BorderPane {
         StackPane middle = new StackPane(pictures, cause, checks);
         StackPane.setAlignment(checks, Pos.TOP_RIGHT);
         StackPane.setMargin(checks, new Insets(14));
-        this.lessons = new VBox(lessons);
-        this.lessons.getStyleClass().addAll(Styles.PANEL);
-        this.lessons.setId("all-lessons");
-        this.lessons.setPrefWidth(LIST_WIDTH);
-        VBox.setVgrow(lessons, Priority.ALWAYS);
         middle.getStyleClass().add("v-stage");
         middle.setMinSize(0, 0);
         StackPane.setAlignment(cause, Pos.BOTTOM_CENTER);
@@ -237,7 +226,6 @@ public final class LessonView extends BorderPane {
         getStyleClass().remove(LessonStyles.LECTURE);
         if (isLecture) {
             getStyleClass().add(LessonStyles.LECTURE);
-            showLessons(false);
         }
         double scaleMin = isLecture ? LessonStyles.SMALLEST_IN_LECTURE / SMALLEST_DRAWN : 1;
         stage.setScaleMin(scaleMin);
@@ -264,21 +252,17 @@ public final class LessonView extends BorderPane {
         return Stream.iterate(owner, Objects::nonNull, Node::getParent).anyMatch(part::equals);
     }
 
-    /// Shows the list of lessons beside the stage, or hides it.
-    public void showLessons(boolean shown) {
-        setLeft(shown ? lessons : null);
-    }
-
-    public boolean showsLessons() {
-        return getLeft() != null;
-    }
-
     /// The glossary beside the stage.
     public GlossaryPanel glossary() {
         return glossary;
     }
 
-    /// The menu for appearance, language and help.
+    /// The menu of the languages, on the first screen.
+    public MenuButton language() {
+        return header.language();
+    }
+
+    /// The menu for appearance and help.
     public MenuButton look() {
         return header.look();
     }

@@ -77,18 +77,6 @@ public final class PanelParts {
         return button;
     }
 
-    /// A row with a mark before its text that works as a button.
-    static Button row(Node mark, String text, Runnable action) {
-        Button row = button(text);
-        row.setGraphic(mark);
-        row.getStyleClass().add(PanelStyles.LESSON);
-        row.setMaxWidth(Double.MAX_VALUE);
-        row.setMinWidth(0);
-        row.setMinHeight(Region.USE_PREF_SIZE);
-        row.setOnAction(event -> action.run());
-        return row;
-    }
-
     /// A button with only an icon.
     ///
     /// @param english what it does, for the tooltip and screen readers

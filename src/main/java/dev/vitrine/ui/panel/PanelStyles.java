@@ -23,16 +23,6 @@ public final class PanelStyles {
     static final String TABLE_HEAD = "v-table-head";
     static final String TABLE_CELL = "v-table-cell";
     static final String APART = "v-apart";
-    static final String STEP_MARK = "v-step-mark";
-    static final String STEP_NOW = "v-step-now";
-    static final String STEP_DONE = "v-step-done";
-    static final String PART = "v-part";
-    static final String LESSON = "v-lesson";
-    static final String LESSON_LINE = "v-lesson-line";
-    static final String LESSON_OPEN = "v-lesson-open";
-    static final String LESSON_STATE = "v-lesson-state";
-    static final String LEVEL_REACHED = "v-level-reached";
-    static final String LEVEL_BEYOND = "v-level-beyond";
     static final String STORY_LIST = "v-story-list";
     static final String STORY_TIME = "v-story-time";
     static final String FORM = "v-form";

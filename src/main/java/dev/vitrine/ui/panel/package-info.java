@@ -5,10 +5,9 @@
 ///
 /// 1. [InspectorPanel] shows the selected item, with [ActionButtons], [SettingsPart] and
 ///    [RecordsPart].
-/// 2. [LessonList] shows the lessons to choose from.
-/// 3. [TimeBar] controls time and the shown moment, with [RunSlider] and [RunMenu].
-/// 4. [Drawer] has the tabs below the stage; its first one is the [ActivityPanel].
-/// 5. [AddPopovers] and [FaultForms] open forms, which are an [AddForm] in a [Popover].
-/// 6. A sheet is a page over the window, such as [KeysSheet] and [AboutSheet].
-/// 7. [PanelParts], [PanelStyles] and [PanelIcon] are shared by all of them.
+/// 2. [TimeBar] controls time and the shown moment, with [RunSlider] and [RunMenu].
+/// 3. [Drawer] has the tabs below the stage; its first one is the [ActivityPanel].
+/// 4. [AddPopovers] and [FaultForms] open forms, which are an [AddForm] in a [Popover].
+/// 5. A sheet is a page over the window, such as [KeysSheet] and [AboutSheet].
+/// 6. [PanelParts], [PanelStyles] and [PanelIcon] are shared by all of them.
 package dev.vitrine.ui.panel;

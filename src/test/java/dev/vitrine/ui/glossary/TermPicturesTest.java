@@ -64,22 +64,23 @@ final class TermPicturesTest {
     }
 
     @BeforeAll
-    static void record() throws InterruptedException {
-        if ("write".equals(System.getProperty("pictures"))) {
-            String wanted = System.getProperty("runs", "");
-            LessonLibrary lessons = new LessonLibrary(LESSONS, LessonLibrary.ENGLISH);
-            for (String run : wanted.isEmpty() ? runs() : List.of(wanted.split(","))) {
-                PictureRecorder.record(
-                        lessons.read(lessons.find(run).orElseThrow()),
-                        RUNS.resolve(run + RecordingFile.SUFFIX));
-            }
-        }
+    static void record() throws Exception {
+        LessonLibrary lessons = new LessonLibrary(LESSONS, LessonLibrary.ENGLISH);
+        PictureRecorder.recordIfAsked(
+                "runs",
+                runs(),
+                run ->
+                        PictureRecorder.record(
+                                lessons.read(lessons.find(run).orElseThrow()),
+                                RUNS.resolve(run + RecordingFile.SUFFIX)));
     }
 
     @Test
     void eachRecordingHasALessonAndAPicture() throws IOException {
         try (Stream<Path> files = Files.list(RUNS)) {
-            assertThat(files.map(file -> String.valueOf(file.getFileName())))
+            assertThat(
+                            files.filter(Files::isRegularFile)
+                                    .map(file -> String.valueOf(file.getFileName())))
                     .containsExactlyInAnyOrderElementsOf(
                             runs().stream().map(run -> run + RecordingFile.SUFFIX).toList());
         }

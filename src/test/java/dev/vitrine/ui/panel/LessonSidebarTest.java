@@ -254,8 +254,6 @@ final class LessonSidebarTest {
                         model,
                         actions,
                         () -> asked.add("leave"),
-                        LessonListTest.list(
-                                new SimpleObjectProperty<>(LessonListTest.catalogue()), asked),
                         new GlossaryPanel(
                                 model, new SimpleObjectProperty<>(), (_, _) -> {}, _ -> {}),
                         new SimpleBooleanProperty(true));

@@ -1,0 +1,68 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.ui.catalogue.CoursePage;
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.course.StageRecordings;
+import dev.vitrine.ui.course.UserLessons;
+import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Runs what the page of the course requests.
+record CourseActions(
+        Lessons lessons,
+        UserLessons own,
+        StageRecordings stages,
+        LessonLayout layout,
+        CourseSwitch course)
+        implements CoursePage.Actions {
+    @Override
+    public void start(Path lesson, int chapter) {
+        lessons.start(lesson, chapter);
+    }
+
+    @Override
+    public void open() {
+        own.open();
+    }
+
+    @Override
+    public void copy(Path lesson) {
+        own.copy(lesson);
+    }
+
+    @Override
+    public void create() {
+        own.create();
+    }
+
+    @Override
+    public void close() {
+        course.hide();
+    }
+
+    @Override
+    public void explore() {
+        layout.explore();
+        course.hide();
+    }
+
+    @Override
+    public List<AnswerSheet.Entry> answers() {
+        return lessons.firstAnswers();
+    }
+
+    @Override
+    public boolean hasPicture(Path lesson) {
+        return stages.hasRunOf(lesson);
+    }
+
+    @Override
+    public void readPicture(Path lesson, Consumer<RecordedStage> then) {
+        stages.read(StageRecordings.runOf(lesson), then);
+    }
+}

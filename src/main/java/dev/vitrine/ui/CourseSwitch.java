@@ -1,0 +1,64 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.ui.catalogue.CoursePage;
+import dev.vitrine.ui.course.LessonLayout;
+
+import javafx.scene.Node;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Supplier;
+
+/// Shows the page of the course in place of both layouts. The page is created when it is first
+/// shown. On the JavaFX thread.
+final class CourseSwitch {
+    private final WindowRegions regions;
+    private final LessonLayout layout;
+    private final Node stage;
+    private final Supplier<CoursePage> create;
+    private @Nullable CoursePage page;
+
+    /// @param stage of the layout with all panels; gets the focus after the page
+    CourseSwitch(
+            WindowRegions regions, LessonLayout layout, Node stage, Supplier<CoursePage> create) {
+        this.regions = regions;
+        this.layout = layout;
+        this.stage = stage;
+        this.create = create;
+    }
+
+    CoursePage page() {
+        if (page == null) {
+            page = create.get();
+        }
+        return page;
+    }
+
+    boolean isShown() {
+        return !regions.layouts().isVisible();
+    }
+
+    void show() {
+        if (!isShown()) {
+            regions.layouts().setVisible(false);
+            regions.root().getChildren().addFirst(page());
+            page().enter();
+        }
+    }
+
+    /// @return whether it was shown
+    boolean hide() {
+        if (!isShown()) {
+            return false;
+        }
+        page().glossary().hide();
+        regions.root().getChildren().remove(page());
+        regions.layouts().setVisible(true);
+        if (layout.isShown()) {
+            layout.view().focusText();
+        } else {
+            stage.requestFocus();
+        }
+        return true;
+    }
+}

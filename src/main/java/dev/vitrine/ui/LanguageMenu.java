@@ -1,0 +1,60 @@
+package dev.vitrine.ui;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.course.Lessons;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.panel.PanelIcon;
+
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.ToggleGroup;
+
+import java.util.Locale;
+
+/// The menu of the languages. Each has its own name, so that a user finds it in any other.
+record LanguageMenu(LessonModel model, Lessons lessons, LessonLayout layout) {
+    void fill(MenuButton button) {
+        button.getStyleClass().add("v-add");
+        button.setGraphic(PanelIcon.LANGUAGE.node());
+        ToggleGroup group = new ToggleGroup();
+        for (String language : lessons.library().languages()) {
+            RadioMenuItem item = new RadioMenuItem(name(language));
+            item.setId("language-" + language);
+            item.setToggleGroup(group);
+            item.setOnAction(event -> choose(language));
+            model.languageProperty().subscribe(now -> item.setSelected(isChosen(language)));
+            button.getItems().add(item);
+        }
+        model.languageProperty()
+                .subscribe(now -> {
+                    button.setText(name(lessons.library().language()));
+                    button.setAccessibleText(say("Language: %s", button.getText()));
+                });
+    }
+
+    private boolean isChosen(String language) {
+        return language.equals(lessons.library().language());
+    }
+
+    private void choose(String language) {
+        if (isChosen(language)) {
+            return;
+        }
+        lessons.setLanguage(language);
+        // The texts of a lesson are translated when it starts.
+        if (model.welcomeProperty().get() != null && layout.isShown()) {
+            lessons.goTo(1, 1);
+        }
+    }
+
+    /// A language's name in that language: `Deutsch`, `Português (Brasil)`.
+    static String name(String language) {
+        Locale locale = Locale.forLanguageTag(language);
+        String name = locale.getDisplayName(locale);
+        return name.isEmpty()
+                ? language
+                : name.substring(0, 1).toUpperCase(locale) + name.substring(1);
+    }
+}

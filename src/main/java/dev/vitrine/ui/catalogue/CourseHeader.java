@@ -1,0 +1,71 @@
+package dev.vitrine.ui.catalogue;
+
+import static dev.vitrine.text.Texts.english;
+
+import dev.vitrine.ui.theme.LiveText;
+import dev.vitrine.ui.theme.Styles;
+
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+
+import java.util.List;
+
+/// The line above the course: the way back, the progress, the search, and the menus.
+final class CourseHeader extends HBox {
+    final Button back = new Button();
+    final Label progress = new Label();
+    final TextField search = new TextField();
+    final ToggleButton words = new ToggleButton();
+    final MenuButton language = new MenuButton();
+    final MenuButton look = new MenuButton();
+
+    CourseHeader(CoursePage.Actions actions) {
+        getStyleClass().add("v-lesson-header");
+        back.setId("leave-course");
+        back.setOnAction(event -> actions.close());
+        progress.setId("course-progress");
+        progress.getStyleClass().add(Styles.TITLE);
+        Region gap = new Region();
+        HBox.setHgrow(gap, Priority.ALWAYS);
+        search.setId("lesson-search");
+        LiveText.setPromptText(search, english("Search: lag, ISR, acks …"));
+        LiveText.setAccessibleText(search, english("Search titles, tags"));
+        words.setId("open-words");
+        LiveText.setText(words, english("Words"));
+        MenuButton own = new MenuButton();
+        own.getStyleClass().add("v-add");
+        own.setId("more-lessons");
+        LiveText.setText(own, english("Your own"));
+        LiveText.setAccessibleTip(own, english("Your own lesson files"));
+        own.getItems()
+                .addAll(
+                        item("open-lesson", english("Open a lesson…"), actions::open),
+                        item("new-lesson", english("New lesson…"), actions::create));
+        language.setId("course-language");
+        Button explore = new Button();
+        explore.setId("course-explore");
+        LiveText.setText(explore, english("Explore freely"));
+        explore.setOnAction(event -> actions.explore());
+        look.getStyleClass().add("v-look");
+        LiveText.setAccessibleTip(look, english("View settings and help"));
+        for (Region each : List.of(back, progress, words, own, language, explore, look)) {
+            each.setMinWidth(USE_PREF_SIZE);
+        }
+        getChildren().addAll(back, progress, gap, search, words, own, language, explore, look);
+    }
+
+    private static MenuItem item(String id, String english, Runnable action) {
+        MenuItem item = new MenuItem();
+        item.setId(id);
+        LiveText.setText(item, english);
+        item.setOnAction(event -> action.run());
+        return item;
+    }
+}

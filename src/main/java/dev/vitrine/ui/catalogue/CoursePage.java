@@ -1,0 +1,436 @@
+package dev.vitrine.ui.catalogue;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.Glossary;
+import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
+import dev.vitrine.ui.model.Catalogue;
+import dev.vitrine.ui.model.Catalogue.Entry;
+import dev.vitrine.ui.model.Catalogue.Part;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PanelStyles;
+import dev.vitrine.ui.theme.Styles;
+import dev.vitrine.ui.theme.Theme;
+
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// All lessons as cards, in the parts of the course. The line at the bottom describes the card that
+/// the user points at. Arrow keys move between the cards, and letters go to the search.
+///
+/// The page builds its cards only while it is in a scene, and reads a picture only when its card
+/// comes into view.
+public final class CoursePage extends BorderPane {
+    /// What the user can do on the page, and what the page needs to know.
+    public interface Actions {
+        /// Plays a lesson from a chapter on.
+        void start(Path lesson, int chapter);
+
+        /// Adds one of the user's files to the course.
+        void open();
+
+        void copy(Path lesson);
+
+        /// Creates a lesson that shows what a step can do.
+        void create();
+
+        /// Returns to what the page covers.
+        void close();
+
+        /// Shows the running cluster with all panels.
+        void explore();
+
+        /// The user's first answer to each question.
+        List<AnswerSheet.Entry> answers();
+
+        boolean hasPicture(Path lesson);
+
+        /// @param then receives it on the JavaFX thread
+        void readPicture(Path lesson, Consumer<RecordedStage> then);
+    }
+
+    /// The search lists no more terms than this.
+    private static final int WORDS_MAX = 3;
+
+    /// The room above a card that is scrolled into view, for the heading of its part.
+    private static final double ABOVE_CARD = 64;
+
+    private static final double BELOW_CARD = 16;
+
+    private final LessonModel model;
+    private final ObservableValue<@Nullable Catalogue> catalogue;
+    private final ObjectProperty<@Nullable Path> chosen;
+    private final GlossaryPanel glossary;
+    private final Actions actions;
+    private final CourseHeader header;
+    private final VBox column = new VBox();
+    private final ScrollPane scroll = new ScrollPane(column);
+    private final Label about = new Label();
+    private final Label details = new Label();
+    private final Map<Path, LessonCard> cards = new LinkedHashMap<>();
+
+    /// The cards that the search has found.
+    private final List<CardGrid> grids = new ArrayList<>();
+
+    /// The lesson whose card had the focus last.
+    private @Nullable Path current;
+
+    /// A card to scroll to after the next layout.
+    private @Nullable LessonCard toReveal;
+
+    private Theme theme = Theme.DARK;
+    private double resolution = 1;
+
+    /// @param catalogue null while it is being read
+    /// @param chosen a lesson whose card is to get the focus; the page then sets it to null
+    /// @param glossary opens beside the cards
+    /// @param covered covers a node with the window's messages
+    public CoursePage(
+            LessonModel model,
+            ObservableValue<@Nullable Catalogue> catalogue,
+            ObjectProperty<@Nullable Path> chosen,
+            GlossaryPanel glossary,
+            Actions actions,
+            UnaryOperator<Node> covered) {
+        this.model = model;
+        this.catalogue = catalogue;
+        this.chosen = chosen;
+        this.glossary = glossary;
+        this.actions = actions;
+        header = new CourseHeader(actions);
+        setId("course");
+        getStylesheets()
+                .add(
+                        Objects.requireNonNull(CoursePage.class.getResource("course.css"))
+                                .toExternalForm());
+        column.getStyleClass().add("v-course-parts");
+        scroll.setFitToWidth(true);
+        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        scroll.getStyleClass().add(PanelStyles.QUIET);
+        about.setId("course-about");
+        details.setId("course-details");
+        VBox foot = new VBox(about, details);
+        foot.getStyleClass().add("v-course-foot");
+        BorderPane middle = new BorderPane(covered.apply(scroll), null, null, foot, null);
+        middle.setMinSize(0, 0);
+        setTop(header);
+        setCenter(middle);
+        setRight(glossary);
+        setMinSize(0, 0);
+
+        header.words.selectedProperty().bindBidirectional(glossary.openProperty());
+        glossary.openProperty()
+                .subscribe((was, isOpen) -> {
+                    if (!isOpen) {
+                        focusCard();
+                    }
+                });
+        header.search.textProperty().subscribe(this::search);
+        header.search.setOnAction(event -> found().findFirst().ifPresent(LessonCard::focus));
+        model.glossaryProperty().subscribe(this::arrange);
+        model.languageProperty().subscribe(this::fill);
+        catalogue.subscribe(this::fill);
+        scroll.vvalueProperty().subscribe(this::loadPictures);
+        column.addEventHandler(KeyEvent.KEY_PRESSED, this::move);
+        column.addEventHandler(KeyEvent.KEY_TYPED, this::type);
+    }
+
+    /// The menu of the languages.
+    public MenuButton language() {
+        return header.language;
+    }
+
+    /// The menu for appearance and help.
+    public MenuButton look() {
+        return header.look;
+    }
+
+    public GlossaryPanel glossary() {
+        return glossary;
+    }
+
+    /// @param factor window pixels per pixel of this page
+    public void applyTheme(Theme now, double factor) {
+        theme = now;
+        resolution = factor;
+        glossary.applyTheme(now, factor);
+        cards.values().forEach(card -> card.applyTheme(now, factor));
+    }
+
+    /// The page has come into the scene. Each visit begins with all lessons, at the next one to do.
+    public void enter() {
+        current = null;
+        cards.clear();
+        grids.clear();
+        column.getChildren().clear();
+        header.search.clear();
+        // The cards are in the scene only when the scroll pane has its skin.
+        applyCss();
+        fill();
+        focusCard();
+    }
+
+    private void fill() {
+        if (getScene() == null) {
+            return;
+        }
+        header.back.setText("‹ " + say("Back"));
+        Catalogue all = catalogue.getValue();
+        if (all == null) {
+            return;
+        }
+        boolean takesFocus = cards.isEmpty() || cards.values().stream().anyMatch(this::hasFocus);
+        List<Entry> lessons =
+                all.parts().stream().flatMap(part -> part.lessons().stream()).toList();
+        long done = lessons.stream().filter(lesson -> lesson.progress().done()).count();
+        header.progress.setText(say("%d of %d done", done, lessons.size()));
+        Entry next = all.next().orElse(null);
+        List<AnswerSheet.Entry> answers = actions.answers();
+        cards.clear();
+        for (Entry lesson : lessons) {
+            cards.put(lesson.file(), card(lesson, lesson.equals(next), answers));
+        }
+        Path wanted = chosen.get();
+        if (wanted != null && cards.containsKey(wanted)) {
+            chosen.set(null);
+            header.search.clear();
+            current = wanted;
+            takesFocus = true;
+        } else if (!cards.containsKey(current)) {
+            current = next == null ? null : next.file();
+        }
+        arrange();
+        describe(cards.get(current));
+        if (takesFocus) {
+            focusCard();
+        }
+    }
+
+    private LessonCard card(Entry lesson, boolean isNext, List<AnswerSheet.Entry> answers) {
+        List<AnswerSheet.Entry> its =
+                answers.stream().filter(answer -> answer.lesson().equals(lesson.id())).toList();
+        LessonCard card = new LessonCard(lesson, isNext, its, actions);
+        card.applyTheme(theme, resolution);
+        card.hoverProperty()
+                .subscribe((was, isOver) -> describe(isOver ? card : cards.get(current)));
+        card.getChildren()
+                .forEach(part ->
+                        part.focusedProperty()
+                                .subscribe((was, isFocused) -> {
+                                    if (isFocused && !card.isHover()) {
+                                        select(card);
+                                    }
+                                }));
+        return card;
+    }
+
+    /// Unlike [Node#isFocusWithin], also while the user is in another window.
+    private boolean hasFocus(LessonCard card) {
+        return card.getChildren().contains(getScene().getFocusOwner());
+    }
+
+    private void select(LessonCard card) {
+        current = card.entry().file();
+        describe(card);
+        toReveal = card;
+        requestLayout();
+    }
+
+    private void describe(@Nullable LessonCard card) {
+        about.setText(card == null ? "" : card.about());
+        details.setText(card == null ? "" : card.details());
+    }
+
+    private void focusCard() {
+        LessonCard card = cards.get(current);
+        if (card != null && found().anyMatch(card::equals)) {
+            card.focus();
+            select(card);
+        } else {
+            header.search.requestFocus();
+        }
+    }
+
+    private void search() {
+        arrange();
+        scroll.setVvalue(0);
+    }
+
+    /// Shows the cards and the terms that the search finds.
+    private void arrange() {
+        Catalogue all = catalogue.getValue();
+        if (all == null || getScene() == null) {
+            return;
+        }
+        List<Node> rows = new ArrayList<>(words());
+        grids.clear();
+        for (Part part : all.matching(header.search.getText()).parts()) {
+            CardGrid grid =
+                    new CardGrid(
+                            part.lessons().stream()
+                                    .map(lesson -> cards.get(lesson.file()))
+                                    .filter(Objects::nonNull)
+                                    .toList());
+            grids.add(grid);
+            rows.add(heading(part));
+            rows.add(grid);
+        }
+        if (grids.isEmpty()) {
+            String why =
+                    all.parts().isEmpty()
+                            ? say("There are no lessons in this installation.")
+                            : say("No lesson has this title or tag.");
+            rows.add(PanelParts.text(why, "v-part-about"));
+        }
+        column.getChildren().setAll(rows);
+        requestLayout();
+    }
+
+    private static Node heading(Part part) {
+        Label title = new Label(part.title());
+        title.getStyleClass().add(Styles.TITLE);
+        title.setMinWidth(USE_PREF_SIZE);
+        HBox heading = new HBox(title, PanelParts.text(part.about(), "v-part-about"));
+        heading.getStyleClass().add("v-part-heading");
+        return heading;
+    }
+
+    /// Links to the terms that the user looks for.
+    private List<Node> words() {
+        String typed = header.search.getText();
+        Glossary terms = model.glossaryProperty().get();
+        FlowPane links = new FlowPane();
+        links.getStyleClass().add("v-part-heading");
+        for (Term term : typed.isBlank() ? List.<Term>of() : terms.terms()) {
+            if (terms.isFound(term, typed) && links.getChildren().size() < WORDS_MAX) {
+                Hyperlink link = new Hyperlink(say("What is “%s”?", terms.name(term)));
+                link.setId("look-up-" + term.name());
+                link.setOnAction(event -> glossary.show(term));
+                links.getChildren().add(link);
+            }
+        }
+        return links.getChildren().isEmpty() ? List.of() : List.of(links);
+    }
+
+    private List<List<LessonCard>> rows() {
+        return grids.stream().flatMap(grid -> grid.rows().stream()).toList();
+    }
+
+    private Stream<LessonCard> found() {
+        return rows().stream().flatMap(List::stream);
+    }
+
+    private void move(KeyEvent event) {
+        List<LessonCard> all = found().toList();
+        LessonCard from = all.stream().filter(this::hasFocus).findFirst().orElse(null);
+        if (from == null) {
+            return;
+        }
+        LessonCard to =
+                switch (event.getCode()) {
+                    case LEFT -> nearest(all, all.indexOf(from) - 1);
+                    case RIGHT -> nearest(all, all.indexOf(from) + 1);
+                    case UP -> inRow(from, -1);
+                    case DOWN -> inRow(from, 1);
+                    case HOME -> all.getFirst();
+                    case END -> all.getLast();
+                    default -> null;
+                };
+        if (to != null) {
+            to.focus();
+            select(to);
+            event.consume();
+        }
+    }
+
+    /// The card below another one, or with -1 above it.
+    private LessonCard inRow(LessonCard from, int step) {
+        List<List<LessonCard>> rows = rows();
+        List<LessonCard> row =
+                rows.stream().filter(each -> each.contains(from)).findFirst().orElseThrow();
+        return nearest(nearest(rows, rows.indexOf(row) + step), row.indexOf(from));
+    }
+
+    private static <T> T nearest(List<T> list, int index) {
+        return list.get(Math.clamp(index, 0, list.size() - 1));
+    }
+
+    private void type(KeyEvent event) {
+        String typed = event.getCharacter();
+        if (!typed.isEmpty()
+                && Character.isLetterOrDigit(typed.charAt(0))
+                && !event.isShortcutDown()) {
+            header.search.requestFocus();
+            header.search.appendText(typed);
+            event.consume();
+        }
+    }
+
+    /// Scrolls and reads pictures as soon as the cards have their places.
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        if (getCenter() instanceof Parent middle) {
+            middle.layout();
+        }
+        LessonCard card = toReveal;
+        toReveal = null;
+        if (card != null && found().anyMatch(card::equals)) {
+            reveal(card);
+        }
+        loadPictures();
+    }
+
+    private void reveal(LessonCard card) {
+        double room = scroll.getViewportBounds().getHeight();
+        double beyond = column.getHeight() - room;
+        if (beyond <= 0) {
+            return;
+        }
+        Bounds at = inColumn(card);
+        double top = scroll.getVvalue() * beyond;
+        top = Math.min(Math.max(top, at.getMaxY() + BELOW_CARD - room), at.getMinY() - ABOVE_CARD);
+        scroll.setVvalue(Math.clamp(top / beyond, 0, 1));
+    }
+
+    private Bounds inColumn(LessonCard card) {
+        return card.getParent().localToParent(card.getBoundsInParent());
+    }
+
+    private void loadPictures() {
+        double room = scroll.getViewportBounds().getHeight();
+        double top = scroll.getVvalue() * Math.max(0, column.getHeight() - room);
+        found().filter(card -> card.getHeight() > 0)
+                .filter(card -> inColumn(card).getMaxY() > top)
+                .filter(card -> inColumn(card).getMinY() < top + room)
+                .forEach(LessonCard::loadPicture);
+    }
+}

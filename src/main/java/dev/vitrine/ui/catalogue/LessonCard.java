@@ -1,0 +1,227 @@
+package dev.vitrine.ui.catalogue;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
+import dev.vitrine.ui.model.Catalogue.Entry;
+import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.ui.panel.PanelIcon;
+import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PanelStyles;
+import dev.vitrine.ui.stage.LogsThumbnail;
+import dev.vitrine.ui.theme.Theme;
+
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
+import javafx.geometry.Side;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// One lesson: its picture, its title and the user's progress. The whole card is a button that
+/// starts the lesson, or goes on with the chapter that the user has reached. A lesson without a
+/// picture shows its summary there, and one that cannot be read shows why.
+final class LessonCard extends StackPane {
+    private static final List<String> LEVELS = List.of("first steps", "basics", "advanced");
+
+    private final Entry entry;
+    private final CoursePage.Actions actions;
+    private final Button start = new Button();
+    private final Button more = new Button("…");
+    private final StackPane top = new StackPane();
+    private @Nullable DrawingView picture;
+    private boolean wantsPicture;
+    private Theme theme = Theme.DARK;
+    private double resolution = 1;
+
+    /// @param isNext whether it is the next lesson to do
+    /// @param answers the user's first answers in this lesson
+    LessonCard(
+            Entry entry,
+            boolean isNext,
+            List<AnswerSheet.Entry> answers,
+            CoursePage.Actions actions) {
+        this.entry = entry;
+        this.actions = actions;
+        getStyleClass().add("v-lesson-card");
+        if (isNext) {
+            getStyleClass().add("v-next");
+        }
+        Label title = PanelParts.text(entry.title(), "v-card-title");
+        title.setMaxHeight(Double.MAX_VALUE);
+        VBox.setVgrow(title, Priority.ALWAYS);
+        Label state = PanelParts.text(state(isNext, answers), "v-card-state");
+        if (entry.progress().done() && isReadable()) {
+            state.setGraphic(PanelIcon.TICK.node());
+            getStyleClass().add("v-done");
+        }
+        top.getStyleClass().add("v-card-top");
+        wantsPicture = isReadable() && actions.hasPicture(entry.file());
+        if (!wantsPicture) {
+            top.getChildren().add(inPlaceOfPicture());
+        }
+        VBox face = new VBox(top, title, state);
+        face.setMouseTransparent(true);
+
+        start.setId("lesson-" + entry.id());
+        start.getStyleClass().add("v-card");
+        start.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
+        start.setAccessibleText(joined(", ", entry.title(), level(), progress()));
+        start.setAccessibleHelp(about());
+        start.setOnAction(event -> actions.start(entry.file(), chapter()));
+        getChildren().addAll(start, face);
+        if (isReadable()) {
+            addMenu();
+        }
+    }
+
+    private boolean isReadable() {
+        return entry.trouble().isEmpty();
+    }
+
+    private int chapter() {
+        return entry.progress().isUnderWay() ? entry.progress().chapter() : 1;
+    }
+
+    private Label inPlaceOfPicture() {
+        Label text = PanelParts.text(entry.summary(), "v-card-summary");
+        if (!isReadable()) {
+            text.setText(entry.trouble());
+            text.setId("lesson-trouble");
+            getStyleClass().add("v-unreadable");
+        }
+        StackPane.setAlignment(text, Pos.TOP_LEFT);
+        return text;
+    }
+
+    private void addMenu() {
+        more.setId("more-" + entry.id());
+        more.getStyleClass().addAll(PanelStyles.QUIET, "v-card-more");
+        more.setAccessibleText(say("More for “%s”", entry.title()));
+        more.setOnAction(event -> menu().show(more, Side.BOTTOM, 0, 0));
+        start.setOnContextMenuRequested(event -> more.fire());
+        StackPane.setAlignment(more, Pos.BOTTOM_RIGHT);
+        StackPane.setMargin(more, new Insets(0, 4, 4, 0));
+        getChildren().add(more);
+    }
+
+    /// Created when it is first needed, because a menu is a window.
+    private ContextMenu menu() {
+        if (more.getContextMenu() == null) {
+            MenuItem again =
+                    new MenuItem(chapter() > 1 ? say("Start again") : say("Start the lesson"));
+            again.setId("start-" + entry.id());
+            again.setOnAction(event -> actions.start(entry.file(), 1));
+            MenuItem copy = new MenuItem(say("Copy this lesson…"));
+            copy.setId("copy-lesson");
+            copy.setOnAction(event -> actions.copy(entry.file()));
+            more.setContextMenu(new ContextMenu(again, copy));
+        }
+        return more.getContextMenu();
+    }
+
+    private String state(boolean isNext, List<AnswerSheet.Entry> answers) {
+        Progress progress = entry.progress();
+        if (!isReadable()) {
+            return say("Read it again");
+        }
+        if (progress.done()) {
+            long right = answers.stream().filter(AnswerSheet.Entry::isRight).count();
+            return answers.isEmpty() ? say("done") : say("%d of %d right", right, answers.size());
+        }
+        if (progress.isUnderWay()) {
+            return progress();
+        }
+        return isNext ? say("next") : minutes();
+    }
+
+    private String progress() {
+        Progress progress = entry.progress();
+        if (!isReadable()) {
+            return say("cannot be read");
+        }
+        if (progress.isUnderWay()) {
+            return say("chapter %d of %d", progress.chapter(), progress.chapters());
+        }
+        return progress.done() ? say("done") : say("not started");
+    }
+
+    private String minutes() {
+        return entry.minutes() == 0 ? "" : say("%d minutes", entry.minutes());
+    }
+
+    private String level() {
+        return switch (LEVELS.indexOf(entry.level())) {
+            case 0 -> say("First steps");
+            case 1 -> say("Basics");
+            case 2 -> say("Advanced");
+            default -> entry.level();
+        };
+    }
+
+    private static String joined(String separator, String... parts) {
+        return Stream.of(parts)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(separator));
+    }
+
+    Entry entry() {
+        return entry;
+    }
+
+    /// What the lesson is about, or why it cannot be read.
+    String about() {
+        return isReadable() ? entry.summary() : entry.trouble();
+    }
+
+    /// Its level, duration and tags.
+    String details() {
+        return joined(" · ", level(), minutes(), String.join(", ", entry.tags()));
+    }
+
+    void focus() {
+        start.requestFocus();
+    }
+
+    /// Reads the picture, the first time that it is called.
+    void loadPicture() {
+        if (wantsPicture) {
+            wantsPicture = false;
+            actions.readPicture(entry.file(), this::show);
+        }
+    }
+
+    private void show(RecordedStage recorded) {
+        DrawingView view = new DrawingView(new LogsThumbnail(recorded.contents()));
+        view.setId("picture-" + entry.id());
+        view.setFocusTraversable(false);
+        view.setMinSize(0, 0);
+        view.setPrefSize(0, 0);
+        view.show(recorded.snapshot(), recorded.snapshot().atMs());
+        picture = view;
+        applyTheme(theme, resolution);
+        top.getChildren().setAll(view);
+    }
+
+    /// @param factor window pixels per pixel of this card
+    void applyTheme(Theme now, double factor) {
+        theme = now;
+        resolution = factor;
+        if (picture != null) {
+            picture.setTheme(now);
+            picture.setResolution(factor);
+        }
+    }
+}

@@ -1,0 +1,363 @@
+package dev.vitrine.ui.catalogue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.PictureRecorder;
+import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
+import dev.vitrine.ui.lesson.LessonStyles;
+import dev.vitrine.ui.model.Catalogue;
+import dev.vitrine.ui.model.Catalogue.Entry;
+import dev.vitrine.ui.model.Catalogue.Part;
+import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.panel.PanelStyles;
+import dev.vitrine.ui.theme.Theme;
+
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.text.Text;
+import javafx.stage.Stage;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/// The page says which lessons there are, how far the user is, and which is next.
+final class CoursePageTest {
+    private static final Path RUNS = Path.of("scenarios/pictures");
+
+    private final List<String> asked = new ArrayList<>();
+    private final List<String> read = new ArrayList<>();
+    private final LessonModel model = new LessonModel();
+    private final ObjectProperty<@Nullable Catalogue> all = new SimpleObjectProperty<>(catalogue());
+    private final ObjectProperty<@Nullable Path> chosen = new SimpleObjectProperty<>();
+
+    /// All lessons except `join` have a picture.
+    private final class Actions implements CoursePage.Actions {
+        @Override
+        public void start(Path lesson, int chapter) {
+            asked.add("start " + lesson + " " + chapter);
+        }
+
+        @Override
+        public void open() {
+            asked.add("open");
+        }
+
+        @Override
+        public void copy(Path lesson) {
+            asked.add("copy " + lesson);
+        }
+
+        @Override
+        public void create() {
+            asked.add("create");
+        }
+
+        @Override
+        public void close() {
+            asked.add("close");
+        }
+
+        @Override
+        public void explore() {
+            asked.add("explore");
+        }
+
+        @Override
+        public List<AnswerSheet.Entry> answers() {
+            return List.of(
+                    new AnswerSheet.Entry("first", "1.1", "Who?", "Ann", true),
+                    new AnswerSheet.Entry("first", "1.2", "Where?", "0", false),
+                    new AnswerSheet.Entry("kill", "1.1", "Who?", "Ben", true));
+        }
+
+        @Override
+        public boolean hasPicture(Path lesson) {
+            return !Catalogue.idOf(lesson).equals("join");
+        }
+
+        @Override
+        public void readPicture(Path lesson, Consumer<RecordedStage> then) {
+            read.add(Catalogue.idOf(lesson));
+            PictureRecorder.in(RUNS).read("log", then);
+        }
+    }
+
+    static Entry entry(String id, String title, Progress progress, String... tags) {
+        return new Entry(
+                Path.of(id + ".json"),
+                title,
+                "What happens in it.",
+                "basics",
+                4,
+                List.of(tags),
+                List.of(),
+                List.of(),
+                progress,
+                "");
+    }
+
+    static Catalogue catalogue() {
+        return new Catalogue(
+                List.of(
+                        new Part(
+                                "First steps",
+                                "",
+                                List.of(
+                                        entry(
+                                                "first",
+                                                "The first record",
+                                                new Progress(2, 2, true)),
+                                        entry(
+                                                "kill",
+                                                "Kill the leader",
+                                                new Progress(2, 3, false),
+                                                "acks"))),
+                        new Part(
+                                "Groups",
+                                "",
+                                List.of(
+                                        entry(
+                                                "join",
+                                                "Who reads what",
+                                                new Progress(0, 2, false),
+                                                "group")))));
+    }
+
+    private static Catalogue of(List<Entry> lessons) {
+        return new Catalogue(List.of(new Part("Your own", "", lessons)));
+    }
+
+    /// Runs a test on a page that has room for two rows of four cards.
+    private void onPage(Consumer<CoursePage> test) {
+        Fx.on(() -> {
+            GlossaryPanel glossary = new GlossaryPanel(model, all, (_, _) -> {}, _ -> {});
+            CoursePage page =
+                    new CoursePage(model, all, chosen, glossary, new Actions(), node -> node);
+            Scene scene = new Scene(page, 800, 540);
+            Theme.DARK.applyTo(scene);
+            scene.getStylesheets().addAll(PanelStyles.sheet(), LessonStyles.sheet());
+            Stage stage = new Stage();
+            stage.setScene(scene);
+            stage.show();
+            try {
+                page.enter();
+                settle(page);
+                test.accept(page);
+            } finally {
+                stage.close();
+            }
+            return true;
+        });
+    }
+
+    private static void settle(CoursePage page) {
+        page.applyCss();
+        page.layout();
+    }
+
+    private static Node node(CoursePage page, String id) {
+        settle(page);
+        return Objects.requireNonNull(page.lookup(id), id);
+    }
+
+    private static List<String> cards(CoursePage page) {
+        settle(page);
+        return page.lookupAll(".v-card").stream().map(Node::getId).toList();
+    }
+
+    /// The texts as they are drawn, with an ellipsis if they do not fit.
+    private static List<String> texts(CoursePage page, String id) {
+        return node(page, id).getParent().lookupAll(".text").stream()
+                .map(text -> ((Text) text).getText().replace("\n", ""))
+                .toList();
+    }
+
+    /// @return the id of what has the focus afterwards
+    private static String press(CoursePage page, KeyCode key) {
+        page.getScene()
+                .getFocusOwner()
+                .fireEvent(
+                        new KeyEvent(
+                                KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false));
+        settle(page);
+        return page.getScene().getFocusOwner().getId();
+    }
+
+    @Test
+    void afterALessonComesTheNextThatIsNotDoneOrElseTheFirst() {
+        Catalogue all = catalogue();
+        assertThat(all.after(Path.of("first.json"))).map(Entry::id).hasValue("kill");
+        assertThat(all.after(Path.of("join.json"))).map(Entry::id).hasValue("kill");
+        Catalogue almost =
+                all.with(Path.of("kill.json"), new Progress(3, 3, true))
+                        .with(Path.of("join.json"), new Progress(2, 2, true));
+        assertThat(almost.after(Path.of("join.json"))).isEmpty();
+    }
+
+    @Test
+    void cardStartsItsLessonOrGoesOnWhereTheUserWas() {
+        onPage(page -> {
+            for (String id : List.of("first", "kill", "join")) {
+                ((Button) node(page, "#lesson-" + id)).fire();
+            }
+            Button more = (Button) node(page, "#more-kill");
+            more.fire();
+            more.getContextMenu().getItems().forEach(MenuItem::fire);
+        });
+
+        assertThat(asked)
+                .containsExactly(
+                        "start first.json 1",
+                        "start kill.json 2",
+                        "start join.json 1",
+                        "start kill.json 1",
+                        "copy kill.json");
+    }
+
+    @Test
+    void cardSaysTheProgressAlsoToAScreenReader() {
+        onPage(page -> {
+            assertThat(((Label) node(page, "#course-progress")).getText()).isEqualTo("1 of 3 done");
+            assertThat(texts(page, "#lesson-first")).contains("1 of 2 right");
+            assertThat(texts(page, "#lesson-kill")).contains("chapter 2 of 3");
+            assertThat(texts(page, "#lesson-join")).contains("4 minutes");
+            assertThat(node(page, "#lesson-first").getAccessibleText())
+                    .isEqualTo("The first record, Basics, done");
+            assertThat(node(page, "#lesson-kill").getAccessibleText()).endsWith("chapter 2 of 3");
+            assertThat(node(page, "#lesson-join").getAccessibleText()).endsWith("not started");
+        });
+    }
+
+    @Test
+    void longTitleTakesMoreLinesRatherThanAnEllipsis() {
+        String title = "What the high watermark waits for, and what the consumers see meanwhile";
+        all.set(of(List.of(entry("long", title, Progress.NONE))));
+
+        onPage(page -> assertThat(texts(page, "#lesson-long")).contains(title));
+    }
+
+    @Test
+    void lessonWithoutAPictureShowsItsSummary() {
+        onPage(page -> {
+            assertThat(texts(page, "#lesson-join")).contains("What happens in it.");
+            assertThat(page.lookup("#picture-join")).isNull();
+            assertThat(page.lookup("#picture-kill")).isNotNull();
+        });
+    }
+
+    @Test
+    void pictureIsReadOnceWhenItsCardComesIntoView() {
+        all.set(
+                of(
+                        IntStream.range(0, 40)
+                                .mapToObj(i -> entry("n" + i, "A", Progress.NONE))
+                                .toList()));
+
+        onPage(page -> {
+            assertThat(read).contains("n0", "n7").doesNotContain("n16", "n39");
+            press(page, KeyCode.END);
+            assertThat(read).contains("n39").doesNotContain("n20");
+            press(page, KeyCode.HOME);
+            assertThat(read).doesNotHaveDuplicates();
+        });
+    }
+
+    @Test
+    void focusBeginsAtTheNextLessonAndArrowKeysMoveIt() {
+        onPage(page -> {
+            assertThat(page.getScene().getFocusOwner().getId()).isEqualTo("lesson-kill");
+            assertThat(((Label) node(page, "#course-details")).getText())
+                    .isEqualTo("Basics · 4 minutes · acks");
+            assertThat(press(page, KeyCode.DOWN)).isEqualTo("lesson-join");
+            assertThat(press(page, KeyCode.UP)).isEqualTo("lesson-first");
+            assertThat(press(page, KeyCode.LEFT)).isEqualTo("lesson-first");
+            assertThat(press(page, KeyCode.RIGHT)).isEqualTo("lesson-kill");
+        });
+    }
+
+    @Test
+    void fileThatTheUserOpensGetsTheFocusAlsoDuringASearch() {
+        onPage(page -> {
+            ((TextField) node(page, "#lesson-search")).setText("kill");
+            chosen.set(Path.of("mine.json"));
+            all.set(of(List.of(entry("a", "A", Progress.NONE), entry("mine", "B", Progress.NONE))));
+
+            assertThat(page.getScene().getFocusOwner().getId()).isEqualTo("lesson-mine");
+        });
+    }
+
+    @Test
+    void searchForATermOffersItsEntryInTheGlossary() {
+        model.glossaryProperty()
+                .set(new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH).glossary());
+
+        onPage(page -> {
+            ((TextField) node(page, "#lesson-search")).setText("lag");
+            Hyperlink link = (Hyperlink) node(page, "#look-up-LAG");
+            assertThat(link.getText()).isEqualTo("What is “lag”?");
+            link.fire();
+            assertThat(node(page, "#entry").lookup("#word-LAG")).isNotNull();
+        });
+    }
+
+    @Test
+    void titlesAndTagsAreSearched() {
+        onPage(page -> {
+            TextField search = (TextField) node(page, "#lesson-search");
+            search.setText("ACK");
+            assertThat(cards(page)).containsExactly("lesson-kill");
+            search.setText("the rec");
+            assertThat(cards(page)).containsExactly("lesson-first");
+            search.setText("nothing of that");
+            assertThat(cards(page)).isEmpty();
+            assertThat(texts(page, ".v-part-about")).contains("No lesson has this title or tag.");
+        });
+    }
+
+    @Test
+    void errorInAFileIsShownWithItsLine() {
+        String error = "mine.json:4:7: there is no field \"stepps\"";
+        Entry broken =
+                new Entry(
+                        Path.of("mine.json"),
+                        "mine.json",
+                        "",
+                        "",
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Progress.NONE,
+                        error);
+        all.set(of(List.of(broken)));
+
+        onPage(page -> {
+            assertThat(texts(page, "#lesson-trouble")).containsExactly(error);
+            ((Button) node(page, "#lesson-mine")).fire();
+        });
+
+        assertThat(asked).containsExactly("start mine.json 1");
+        assertThat(read).isEmpty();
+    }
+}
