@@ -79,7 +79,7 @@ final class LessonsTest {
 
     private static void holds(Lesson lesson, Future<Outcome> outcome) throws Exception {
         Outcome played = outcome.get();
-        assertThat(played.broken()).isEmpty();
+        assertThat(played.broken()).as(STAGES.get(lesson.id()).lastState()).isEmpty();
         assertThat(played.wrong()).isEmpty();
         assertThat(played.uncaused()).isEmpty();
         assertThat(played.facts()).hasSameSizeAs(lesson.facts());

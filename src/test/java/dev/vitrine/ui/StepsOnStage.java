@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Looks at the lesson view at the end of each step, in windows of three sizes: what the step
 /// speaks of is on the stage and not dimmed, and no label needs a term that was not explained.
@@ -42,9 +45,13 @@ public final class StepsOnStage extends StepAudience {
                             Term.INTERNAL_TOPIC, "internal|^__",
                             Term.PORT, "^:\\d+$"));
 
+    /// For each part of the last state.
+    private static final int LINES_MAX = 40;
+
     private static LessonScreen screen;
 
     private final List<String> faults = new ArrayList<>();
+    private volatile String lastState = "";
 
     public StepsOnStage(Player player) {
         super(player);
@@ -53,6 +60,29 @@ public final class StepsOnStage extends StepAudience {
     /// What was wrong, one line for each thing.
     public List<String> faults() {
         return faults;
+    }
+
+    /// The cluster at the end of a lesson that stopped early; empty for any other.
+    public String lastState() {
+        return lastState;
+    }
+
+    @Override
+    public void onEnd(Outcome outcome) {
+        if (!outcome.broken().isEmpty()) {
+            Snapshot now = player.now();
+            lastState =
+                    Stream.of(
+                                    now.nodes(),
+                                    now.partitions(),
+                                    now.clients(),
+                                    now.activity(),
+                                    now.messages())
+                            .<Object>flatMap(
+                                    all -> all.stream().skip(Math.max(0, all.size() - LINES_MAX)))
+                            .map(String::valueOf)
+                            .collect(Collectors.joining("\n"));
+        }
     }
 
     @Override
