@@ -212,9 +212,13 @@ public final class Projector implements Copyable {
             }
             case Event.ProducerProgressed e -> {
                 clients.produced(e);
+                runs.progressed(e.client(), e.sent());
                 deliveries.progressed(e);
             }
-            case Event.ConsumerProgressed e -> clients.consumed(e);
+            case Event.ConsumerProgressed e -> {
+ clients.consumed(e);
+ runs.progressed(e.client(), e.consumed());
+}
             case Event.ConsumerRebalanced e -> groups.rebalanced(e);
             case Event.ConsumerPaused e -> groups.paused(e);
             case Event.ClientBelieved e -> clientMetadata.onClientBelieved(e);

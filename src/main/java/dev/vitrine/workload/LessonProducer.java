@@ -149,6 +149,10 @@ public final class LessonProducer {
         }
         if (plan.recordBytes() > 0) {
             settings.put("bytes", Integer.toString(plan.recordBytes()));
+            String batch = plan.settings().get(ProducerConfig.BATCH_SIZE_CONFIG);
+            if (batch != null) {
+                settings.put(ProducerConfig.BATCH_SIZE_CONFIG, batch);
+            }
         }
         settings.put("idempotence", plan.idempotent() ? "on" : "off");
         if (plan.isTransactional()) {

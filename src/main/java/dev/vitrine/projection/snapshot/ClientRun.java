@@ -7,11 +7,13 @@ package dev.vitrine.projection.snapshot;
 /// @param startedAtMs [#UNKNOWN] for a client outside the app
 /// @param wasToldToStop whether a consumer was told to stop cleanly
 /// @param producerEpoch the one that a transactional producer has; [#UNKNOWN] for none
+/// @param recordsBefore how many records it had sent or read when it started
 public record ClientRun(
         int ordinal,
         long startedAtMs,
         boolean wasToldToStop,
         boolean hasCrashed,
-        int producerEpoch) {
+        int producerEpoch,
+        long recordsBefore) {
     public static final int UNKNOWN = -1;
 }

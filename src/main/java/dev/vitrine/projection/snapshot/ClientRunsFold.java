@@ -18,8 +18,12 @@ public final class ClientRunsFold implements Copyable {
     private final Map<String, Integer> readers = new TreeMap<>();
     private final Map<String, Run> runs = new TreeMap<>();
 
+    /// The records that each client has sent or read, for at most as many names.
+    private final Map<String, Long> totals = new TreeMap<>();
+
     private static final class Run implements Copyable {
         long startedAtMs;
+        long recordsBefore;
         boolean wasToldToStop;
         boolean hasCrashed;
 
@@ -40,6 +44,7 @@ public final class ClientRunsFold implements Copyable {
         }
         Run run = new Run();
         run.startedAtMs = event.atMs();
+        run.recordsBefore = totals.getOrDefault(event.client(), 0L);
         run.transactionalId = event.settings().getOrDefault(TRANSACTIONAL_ID, "");
         for (Run older : runs.values()) {
             if (older.transactionalId.equals(run.transactionalId)) {
@@ -51,6 +56,13 @@ public final class ClientRunsFold implements Copyable {
 
     void produced(String client) {
         number(writers, client);
+    }
+
+    /// @param records all that a client has sent or read, also in its earlier runs
+    public void progressed(String client, long records) {
+        if (totals.size() < SnapshotLimits.CLIENTS_MAX || totals.containsKey(client)) {
+            totals.put(client, records);
+        }
     }
 
     void groupSeen(String group) {
@@ -105,12 +117,13 @@ public final class ClientRunsFold implements Copyable {
                         : ofGroup(group.isEmpty() ? client : group);
         Run run = runs.get(client);
         return run == null
-                ? new ClientRun(ordinal, ClientRun.UNKNOWN, false, false, ClientRun.UNKNOWN)
+                ? new ClientRun(ordinal, ClientRun.UNKNOWN, false, false, ClientRun.UNKNOWN, 0)
                 : new ClientRun(
                         ordinal,
                         run.startedAtMs,
                         run.wasToldToStop,
                         run.hasCrashed,
-                        run.producerEpoch);
+                        run.producerEpoch,
+ run.recordsBefore);
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /// What the first screen says after the student has killed a broker. It describes the present
 /// state, so it is true whatever the student kills or restarts, in any order.
 final class WelcomeAnswer {
-    /// A kitchen that has read nothing for this long waits. The shop sends two orders a second.
+    /// A kitchen that has read nothing for this long waits. The shop sends one order a second.
     private static final long IDLE_MS = 3_000;
 
     /// @param brokers what became of the brokers
@@ -148,6 +148,12 @@ final class WelcomeAnswer {
                         .computeIfAbsent(partition.leader(), _ -> new ArrayList<>())
                         .add(partition.id());
             }
+        }
+        if (partitions.size() == 1) {
+            int leader = partitions.getFirst().leader();
+            return takenOver.isEmpty()
+                    ? say("Broker %s is still the leader.", leader)
+                    : say("Broker %s had a copy of the orders, and is the new leader.", leader);
         }
         if (takenOver.isEmpty()) {
             return say("The others lead all partitions.");

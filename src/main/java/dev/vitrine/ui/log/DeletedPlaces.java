@@ -21,7 +21,8 @@ public record DeletedPlaces(LogRow row, LogTrack track) {
     /// From this height on the word is larger.
     private static final double LARGE_FROM = 34;
 
-    public void draw() {
+    /// @param reason for a second line where it fits; empty for none
+    public void draw(String reason) {
         CellSpans spans = new CellSpans(row, track);
         DrawingBuilder drawing = track.drawing();
         String word = say("deleted");
@@ -36,7 +37,14 @@ public record DeletedPlaces(LogRow row, LogTrack track) {
             if (spans.fitting(List.of(word), style, box.width() - 2 * EDGE).isEmpty()) {
                 drawing.add(new Shape.Icon(Shape.Glyph.DASH, box, edge));
             } else {
-                drawing.labelCentred(box.centreX(), box.centreY(), word, style, Tint.of(ink), on);
+                String why =
+                        isLarge ? spans.fitting(List.of(reason), TextStyle.NAME, box.width() - 4 * EDGE) : "";
+                double y = box.centreY() - (why.isEmpty() ? 0 : TextStyle.NAME.height() / 2);
+                drawing.labelCentred(box.centreX(), y, word, style, Tint.of(ink), on);
+                if (!why.isEmpty()) {
+                    double below = y + style.height() - 1;
+                    drawing.labelCentred(box.centreX(), below, why, TextStyle.NAME, Tint.of(ink), on);
+                }
             }
             spans.name(Sign.DELETED, span, word, box, Ink.TEXT);
         }

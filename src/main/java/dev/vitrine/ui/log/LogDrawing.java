@@ -1,5 +1,7 @@
 package dev.vitrine.ui.log;
 
+import java.util.Map;
+
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.RecordHighlight;
@@ -21,6 +23,11 @@ public record LogDrawing(LogRow row, LogTrack track) {
     public static final double ROOM_BELOW = 14;
 
     private static final double HEIGHT_BELOW = 10;
+
+    /// From a row to the truncated records below its offsets, and their height.
+    private static final double PAST_OFFSETS = 22;
+
+    private static final double HEIGHT_PAST_OFFSETS = 18;
 
     /// How far a truncated record with a name lies to the right of its column, and below the row.
     private static final double SHIFT = 1.5;
@@ -51,7 +58,7 @@ public record LogDrawing(LogRow row, LogTrack track) {
     /// Draws one cell as the logs in a window have it, for a legend.
     public static void sample(LogTrack track, Cell cell) {
         if (track.window().detail() == Detail.NAMED) {
-            new NamedCells(track, ReplicaRole.LEADER, Set.of(), false).draw(cell, track.box());
+            new NamedCells(track, ReplicaRole.LEADER, Map.of(), false).draw(cell, track.box());
         } else {
             new SmallCells(track, ReplicaRole.LEADER).draw(cell, track.box(), 1, 1);
         }
@@ -68,6 +75,9 @@ public record LogDrawing(LogRow row, LogTrack track) {
         if (like.ghost() == null) {
             return cell;
         }
+        if (row.truncations().stream().anyMatch(Truncation::isBelowOffsets)) {
+            return belowOffsets(cell);
+        }
         if (column < row.log().logEndOffset()) {
             double top = cell.bottom() + (ROOM_BELOW - HEIGHT_BELOW) / 2;
             return new Box(cell.x(), top, cell.width(), HEIGHT_BELOW);
@@ -75,6 +85,11 @@ public record LogDrawing(LogRow row, LogTrack track) {
         return track.window().detail() == Detail.NAMED
                 ? new Box(cell.x() + SHIFT, cell.y() + DROP, cell.width(), cell.height())
                 : cell;
+    }
+
+    /// The place of truncated records below the offsets of some cells.
+    public static Box belowOffsets(Box cells) {
+        return new Box(cells.x(), cells.bottom() + PAST_OFFSETS, cells.width(), HEIGHT_PAST_OFFSETS);
     }
 
     private void draw(Run run) {

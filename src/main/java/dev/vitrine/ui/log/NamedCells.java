@@ -1,5 +1,7 @@
 package dev.vitrine.ui.log;
 
+import java.util.Map;
+
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -18,9 +20,9 @@ import java.util.Set;
 /// Committed records are filled, others have a dashed edge. Lost and truncated records are struck
 /// out. A record of an open transaction has a frame, and one of an aborted transaction has stripes.
 ///
-/// @param outOfDate the offsets whose cells are grey, with room for a word at their foot
+/// @param outOfDate the offsets whose cells are grey, with the room for words at their foot
 /// @param showsValues whether cells have a second line, with the value below the key
-record NamedCells(LogTrack track, ReplicaRole role, Set<Long> outOfDate, boolean showsValues) {
+record NamedCells(LogTrack track, ReplicaRole role, Map<Long, Double> outOfDate, boolean showsValues) {
     static final double RADIUS = 5;
     private static final double EDGE = 1.5;
     private static final double OFFLINE_SHARE = 0.3;
@@ -43,7 +45,7 @@ record NamedCells(LogTrack track, ReplicaRole role, Set<Long> outOfDate, boolean
                                 .filter(cell -> !cell.isTombstone())
                                 .allMatch(cell ->
                                         track.drawing().width(value(cell), TextStyle.BODY) <= room);
-        return new NamedCells(track, row.role(), row.outOfDate(track.window()), fit);
+        return new NamedCells(track, row.role(), new OutOfDateWords(row, track).heights(), fit);
     }
 
     private static String value(Cell cell) {
@@ -52,7 +54,7 @@ record NamedCells(LogTrack track, ReplicaRole role, Set<Long> outOfDate, boolean
     }
 
     private boolean isOutOfDate(Cell cell) {
-        return cell.ghost() == null && outOfDate.contains(cell.offset());
+        return cell.ghost() == null && outOfDate.containsKey(cell.offset());
     }
 
     void draw(Cell cell, Box box) {
@@ -81,7 +83,7 @@ record NamedCells(LogTrack track, ReplicaRole role, Set<Long> outOfDate, boolean
     private void filled(Cell cell, Box box) {
         Tint fill = fill(cell);
         Box inner = plate(cell, box, fill, null);
-        double foot = isOutOfDate(cell) ? OutOfDateWords.heightIn(box) : 0;
+        double foot = isOutOfDate(cell) ? outOfDate.getOrDefault(cell.offset(), 0.0) : 0;
         Box above = new Box(inner.x(), inner.y(), inner.width(), inner.height() - foot);
         Ink letters = track.palette().letterOn(fill);
         if (!keyAndValue(cell, above, letters, fill)) {

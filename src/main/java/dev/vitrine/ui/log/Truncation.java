@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// The records that were truncated from a log, and where they are drawn.
 ///
 /// @param place the column of the first one, counted like offsets
-public record Truncation(Ghost ghost, long place) {
+/// @param isBelowOffsets whether they lie below the numbers of their offsets, with their names
+public record Truncation(Ghost ghost, long place, boolean isBelowOffsets) {
     /// How long truncated records are shown at least.
     public static final long FRESH_MS = 3_000;
 
@@ -24,12 +25,17 @@ public record Truncation(Ghost ghost, long place) {
 
     /// In the columns of their offsets, below the records that have these offsets now.
     public static Truncation atItsOffsets(Ghost ghost) {
-        return new Truncation(ghost, ghost.range().from());
+        return new Truncation(ghost, ghost.range().from(), false);
+    }
+
+    /// The same for a row of named cells that has a free line below its offsets.
+    public static Truncation belowItsOffsets(Ghost ghost) {
+        return new Truncation(ghost, ghost.range().from(), true);
     }
 
     /// After the last record of the log, because other records may have their offsets now.
     public static Truncation afterTheEnd(Ghost ghost, ReplicaView log) {
-        return new Truncation(ghost, Math.max(log.logEndOffset(), ghost.range().from()));
+        return new Truncation(ghost, Math.max(log.logEndOffset(), ghost.range().from()), false);
     }
 
     /// The newest truncation that is still of interest, after the end of its log; null for none.

@@ -1,5 +1,9 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+
+import dev.vitrine.event.TopicPartition;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -29,7 +33,7 @@ final class AnswerNote {
 
     /// @param taken the places of other signs; gets that of this one
     static void draw(
-            DrawingBuilder drawing, ClientView producer, LinkLines lines, List<Box> taken) {
+            DrawingBuilder drawing, StageContent content, ClientView producer, LinkLines lines, List<Box> taken) {
         Delivery delivery = producer.delivery();
         Produced totals = producer.produced();
         List<Shape.Wire> wires = lines.ofProducer(producer.name());
@@ -42,6 +46,7 @@ final class AnswerNote {
         for (Attempt each : delivery.attempts()) {
             if (each.result() == wanted) {
                 each.partitions().stream()
+                        .filter(id -> stillLeads(content, each.node(), id))
                         .map(id -> new Subject.OfReplica(id.topic(), id.partition(), each.node()))
                         .forEach(about::add);
             }
@@ -60,7 +65,13 @@ final class AnswerNote {
         double fall = wires.stream().mapToDouble(wire -> wire.y2() - wire.y1()).sum();
         Box above = pill.at(first.x1() + AIR, first.y1() - CLEAR - pill.height());
         Box below = pill.at(first.x1() + AIR, first.y1() + CLEAR);
-        for (Box box : fall > CLEAR ? List.of(above, below) : List.of(below, above)) {
+        List<Box> places = fall > CLEAR ? List.of(above, below) : List.of(below, above);
+        List<Box> tried = new ArrayList<>(places);
+        tried.removeIf(box -> coversWire(box, content, lines));
+        if (waits || content.options().refersTo(Sign.ANSWER, about.getLast())) {
+            tried.addAll(places);
+        }
+        for (Box box : tried) {
             if (pill.isShown() && box.y() >= 0 && taken.stream().noneMatch(box::overlaps)) {
                 Ink ink = waits ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
                 pill.draw(drawing, box, ink, !waits);
@@ -70,5 +81,17 @@ final class AnswerNote {
                 return;
             }
         }
+    }
+
+    /// The line goes to the leader, so it must not show the answer of another broker.
+    private static boolean stillLeads(StageContent content, int node, TopicPartition id) {
+        PartitionView partition = content.snapshot().partition(id.topic(), id.partition());
+        return partition != null && partition.leader() == node;
+    }
+
+    private static boolean coversWire(Box box, StageContent content, LinkLines lines) {
+        return content.left().stream()
+                .flatMap(client -> lines.ofProducer(client.name()).stream())
+                .anyMatch(wire -> wire.reaches(box.inset(AIR)));
     }
 }

@@ -55,6 +55,7 @@ record ClientSummary(
             ConsumerSummary consumer = new ConsumerSummary(content, client, state);
             asides = consumer.asides(detail);
             parts.addAll(consumer.parts(drawing, detail, width));
+            parts.addAll(new CommitRule(drawing, options, client, width).parts());
             new Countdowns(content)
                     .of(client)
                     .filter(its -> its.isNamed() || detail.compareTo(ClientDetail.SHORT) <= 0)
@@ -72,6 +73,7 @@ record ClientSummary(
             parts.addAll(new ProducerSummary(drawing, content, view, width).parts(detail));
             if (!options.showsInternals()) {
                 Ink ink = ClientColours.ink(client);
+                parts.addAll(new AwaitedCopies(drawing, content, view, ink, width).parts());
                 extras.addAll(
                         new ProducerNote(drawing, content, contents, view, ink, width)
                                 .parts(records > 0 || options.refersTo(Sign.NOTE, subject)));

@@ -1,5 +1,9 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+
+import dev.vitrine.lesson.Term;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -25,7 +29,7 @@ import java.util.function.Predicate;
 /// it, it hangs in the line of its group. "nothing committed" has no pole.
 ///
 /// @param isNamed whether a flag names its group
-record CommittedFlags(SignLines lines, boolean isNamed) {
+record CommittedFlags(SignLines lines, boolean isNamed, StageOptions options) {
     private static final double POLE = 2;
     private static final double RADIUS = 4;
     private static final double GAP = 8;
@@ -40,7 +44,17 @@ record CommittedFlags(SignLines lines, boolean isNamed) {
         String brief = text(reader);
         List<String> texts = isNamed ? List.of(named(reader), brief) : List.of(brief);
         Box above = lines.above();
-        Box flag = above == null ? null : draw(reader, texts, above, null, lines::take);
+        boolean isSubject =
+                options.refersTo(reader.meaning(Sign.COMMITTED, reader.textInk(), lines.replica()));
+        if (isNamed && reader.committed() < 0 && !isSubject && !options.references().isEmpty()) {
+            // It would draw the eye away from the group that the step is about.
+            return null;
+        }
+        List<String> longer = new ArrayList<>(texts);
+        if (isSubject && reader.committed() >= 0) {
+            longer.addFirst(explained(reader, texts.getFirst()));
+        }
+        Box flag = above == null ? null : draw(reader, longer, above, null, lines::take);
         if (flag == null) {
             // The mark of the position names the group.
             List<String> hanging = position == null ? texts : List.of(brief);
@@ -53,6 +67,18 @@ record CommittedFlags(SignLines lines, boolean isNamed) {
         return flag == null && reader.committed() >= 0
                 ? draw(reader, List.of(brief), own, position, lines::take)
                 : flag;
+    }
+
+    /// The text with what follows from it, where the other signs do not show that.
+    private String explained(Reader reader, String text) {
+        if (!reader.hasOwner()) {
+            return say("%s = next to read", text);
+        }
+        long lag = Math.max(0, lines.log().row().log().highWatermark() - reader.committed());
+        boolean isAhead = reader.commitsFirst() && reader.passed() < reader.committed();
+        return isAhead && options.explains(Term.LAG)
+                ? say("%s, so the lag is %s", text, NumberFormats.grouped(lag))
+                : text;
     }
 
     /// The room that a flag needs after the mark of the position.
@@ -118,6 +144,34 @@ record CommittedFlags(SignLines lines, boolean isNamed) {
         return window.edge(reader.committed());
     }
 
+    /// Frames the empty place at which the group's next reader will begin, and gives it its offset.
+    private void nextPlace(Reader reader) {
+        long offset = reader.committed();
+        SignMeaning meaning = reader.meaning(Sign.COMMITTED, reader.textInk(), lines.replica());
+        ReplicaView log = lines.log().row().log();
+        if (offset != log.logEndOffset()
+                || offset != lines.log().row().end()
+                || !lines.track().window().shows(offset)
+                || !options.refersTo(meaning)) {
+            return;
+        }
+        Box cell = lines.track().cell(offset);
+        Tint ink = Tint.of(reader.textInk());
+        Tint on = lines.track().on();
+        DrawingBuilder drawing = lines.drawing();
+        String number = NumberFormats.grouped(offset);
+        Box below =
+                new Box(
+                        cell.x(),
+                        cell.bottom() + RecordMeasures.READ,
+                        cell.width(),
+                        RecordMeasures.OFFSETS);
+        if (new FreeRoom(drawing, below).hasNoText(below.inset(2))) {
+            drawing.add(new Shape.Plate(cell, RADIUS, null, ink, POLE, Shape.Dash.SOLID));
+            drawing.labelCentred(cell.centreX(), below.centreY(), number, TextStyle.MONO, ink, on);
+        }
+    }
+
     private void paint(Reader reader, String text, String tip, Box box) {
         DrawingBuilder drawing = lines.drawing();
         Tint ink = Tint.of(reader.textInk());
@@ -126,6 +180,9 @@ record CommittedFlags(SignLines lines, boolean isNamed) {
         double x = pole(reader);
         // A pole would cross the lines of the groups before this one.
         boolean isNear = box.y() <= lines.below(0).y();
+        if (!reader.hasOwner()) {
+            nextPlace(reader);
+        }
         if (hasPole(reader) && isNear && box.x() <= x && x <= box.right()) {
             boolean isAbove = box.y() < cells.y();
             double from = isAbove ? box.y() : cells.bottom() + BELOW_CELLS;

@@ -205,7 +205,7 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         return content.options().showsInternals() ? List.of(sentence, number) : List.of(sentence);
     }
 
-    /// The records that its topics' leaders have stored so far.
+    /// The records of its topics that consumers can read: those before the high watermarks.
     private long stored() {
         long records = 0;
         for (TopicView topic : content.topics()) {
@@ -215,7 +215,7 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
                     records +=
                             log == null
                                     ? partition.highWatermark()
-                                    : log.logEndOffset() - log.markersFrom(0);
+                                    : log.highWatermark() - log.markersFrom(0) + log.markersFrom(log.highWatermark());
                 }
             }
         }

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.ui.log.LogDrawing;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -43,6 +45,10 @@ record DroppedRecords(LogSigns signs) {
         if (cells == null) {
             return;
         }
+        if (truncation.isBelowOffsets()) {
+            replaced(cells, range);
+            return;
+        }
         Ink ink = ghost.lost().isEmpty() ? Ink.MUTED : Ink.DANGER_TEXT;
         String text = reason(ghost);
         Optional<Box> words = below(cells, text);
@@ -62,6 +68,19 @@ record DroppedRecords(LogSigns signs) {
         long shift = truncation.place() - range.from();
         for (Range lost : ghost.lost()) {
             signs.cells(lost.from() + shift, lost.to() + shift).ifPresent(at -> lost(at, lost));
+        }
+    }
+
+    /// Names the deleted records below the row, and those that have their offsets now.
+    private void replaced(Box cells, Range range) {
+        Box low = LogDrawing.belowOffsets(cells);
+        String text = say("deleted: only this broker had them");
+        Optional<Box> words = signs.note(low, low.right(), text, Ink.DANGER_TEXT);
+        SignMeaning meaning = signs.meaning(Sign.DELETED, Ink.DANGER_TEXT);
+        signs.sign(
+                "deleted", text, words.map(low::union).orElse(low), meaning.at(range.from(), range.to()));
+        if (range.to() == signs.log().logEndOffset() && signs.drawn().row().role() != ReplicaRole.GONE) {
+            signs.note(cells, signs.end(), say("copied from the new leader"), Ink.GOOD_TEXT);
         }
     }
 

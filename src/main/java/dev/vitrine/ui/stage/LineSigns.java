@@ -36,7 +36,7 @@ final class LineSigns {
                             .anyMatch(client.name()::equals);
             boolean isMoving = ways.stream().anyMatch(way -> way.client().equals(client.name()));
             if (!hasLane && !isMoving) {
-                AnswerNote.draw(drawing, client, lines, taken);
+                AnswerNote.draw(drawing, content, client, lines, taken);
             }
         }
     }

@@ -20,12 +20,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Marks where a group reads next, and where it last continued after a break.
+/// Marks where a group reads next.
 record PositionMarks(SignLines lines, Box line, Readings readings) {
     /// The room for the triangle.
     private static final double POINTER = 14;
-
-    private static final double GAP = 5;
 
     /// @param isLeft whether the text is on the left of the triangle
     private record Form(Box line, String text, boolean isLeft) {}
@@ -111,61 +109,5 @@ record PositionMarks(SignLines lines, Box line, Readings readings) {
             double x = form.isLeft ? box.x() : box.x() + POINTER;
             drawing.label(x, y, form.text, TextStyle.STRONG, ink, on);
         }
-    }
-
-    /// Draws a dashed line before the first record after the last break, if there is a spare line
-    /// for its words.
-    void continued() {
-        Readings.Break last = readings.lastBreak();
-        Box spare = lines.spare();
-        OffsetWindow window = lines.track().window();
-        if (last == null || spare == null || !window.shows(last.after().offset())) {
-            return;
-        }
-        long offset = last.after().offset();
-        String text = text(last);
-        double x = window.edge(offset);
-        double letters = lines.drawing().width(text, TextStyle.STRONG);
-        for (boolean isLeft : new boolean[] {false, true}) {
-            Box box = SignLines.in(spare, isLeft ? x - GAP - letters : x, GAP + letters);
-            if (lines.take(box)) {
-                Reader reader = readings.reader();
-                Ink ink = reader.textInk();
-                // It does not cross the lines of other groups.
-                double top = lines.hasOneLine() ? lines.track().box().bottom() + GAP : spare.y();
-                lines.drawing()
-                        .add(
-                                new Shape.Path(
-                                        List.of(x, x),
-                                        List.of(top, box.bottom()),
-                                        1.5,
-                                        Tint.of(ink),
-                                        Shape.Dash.DASHED));
-                double left = isLeft ? box.x() : x + GAP;
-                lines.drawing()
-                        .label(
-                                left,
-                                box.centreY(),
-                                text,
-                                TextStyle.STRONG,
-                                ink,
-                                lines.track().on());
-                lines.describe(
-                        lines.log().row().id("continued-" + reader.group().name()),
-                        text,
-                        text,
-                        box,
-                        reader.meaning(Sign.CONTINUED, ink, lines.replica())
-                                .at(offset, offset + 1));
-                return;
-            }
-        }
-    }
-
-    private static String text(Readings.Break last) {
-        if (last.changesMember()) {
-            return say("%s continued here", TurnControl.nameOf(last.after().consumer()));
-        }
-        return last.goesBack() ? say("began again here") : say("continued here");
     }
 }

@@ -47,6 +47,9 @@ record ProducerNote(
     /// This many records in a row show that a producer stays with a partition.
     private static final int STRETCH_MIN = 3;
 
+    /// Kafka's default for `batch.size`.
+    private static final long BATCH_BYTES = 16_384;
+
     private static final String ARROW = "→";
 
     /// The note, if there is something to note.
@@ -103,7 +106,43 @@ record ProducerNote(
         if (stored.isEmpty()) {
             return List.of();
         }
-        return stored.getLast().key() == null ? stretches(stored) : keys(stored);
+        if (stored.getLast().key() != null) {
+            return keys(stored);
+        }
+        boolean isSubject =
+                content.options().refersTo(Sign.NOTE, new Subject.OfClient(producer.name()));
+        return isSubject && setting("bytes", 0) > 0 ? gauges(stored) : stretches(stored);
+    }
+
+    private long setting(String name, long otherwise) {
+        String value = producer.settings().getOrDefault(name, "");
+        return value.matches("\\d{1,10}") ? Long.parseLong(value) : otherwise;
+    }
+
+    /// The bytes that went to each partition in turn, the newest last. The size of a record is
+    /// known only since the producer's newest start.
+    private List<CardPart> gauges(List<RecordFate> stored) {
+        long size = setting("bytes", 0);
+        long limit = Math.max(1, setting("batch.size", BATCH_BYTES));
+        List<PartitionGauge> gauges = new ArrayList<>();
+        for (RecordFate fate : stored) {
+            if (fate.id().number() > producer.run().recordsBefore()) {
+                TopicPartition id = new TopicPartition(fate.topic(), fate.partition());
+                boolean stays =
+                        !gauges.isEmpty()
+                                && gauges.getLast().id().equals(id)
+                                && gauges.getLast().bytes() < limit;
+                long before = stays ? gauges.removeLast().bytes() : 0;
+                gauges.add(new PartitionGauge(id, content.hue(id), before + size, limit));
+            }
+        }
+        String rule =
+                say("No key: it changes the partition after %s", PartitionGauge.kilobytes(limit));
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, rule, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
+        lines.addAll(gauges.subList(Math.max(0, gauges.size() - STRETCHES_MAX), gauges.size()));
+        return note(lines, false);
     }
 
     /// The keys of each partition. A key belongs to the partition of its newest record.

@@ -69,6 +69,11 @@ final class ReaderMarks {
             return has(clients, Forms.ISOLATION, READ_COMMITTED);
         }
 
+        /// Whether its consumers commit records before they process them.
+        boolean commitsFirst() {
+            return has(clients, ChangeableSetting.COMMIT, Commit.BEFORE_PROCESSING.text());
+        }
+
         /// A sign that belongs to the group, its consumers and a replica.
         SignMeaning meaning(Sign sign, Ink ink, Subject replica) {
             List<Subject> about = new ArrayList<>();
@@ -213,6 +218,11 @@ final class ReaderMarks {
             words.ofGroup(lines.below(i), groups.get(i));
             draw(lines, lines.below(i), groups.get(i), groups.size() > 1);
         }
+        Box free = groups.isEmpty() ? lines.below(0) : lines.spare();
+        if (free != null) {
+            new SizeRuler(lines, content).draw(free);
+            new LatestWords(lines).draw(free, cells, content.options());
+        }
     }
 
     private void draw(SignLines lines, Box line, Readings readings, boolean isOneOfSeveral) {
@@ -221,9 +231,10 @@ final class ReaderMarks {
         ReadTicks ticks = new ReadTicks(lines, line, readings);
         ticks.want();
         PositionMarks marks = new PositionMarks(lines, line, readings);
-        marks.continued();
+        ContinuedMark continued = new ContinuedMark(lines, readings, hasFlag);
+        boolean hasContinued = continued.below();
         WaitingBrackets brackets = new WaitingBrackets(lines, line, readings);
-        CommittedFlags flags = new CommittedFlags(lines, isOneOfSeveral);
+        CommittedFlags flags = new CommittedFlags(lines, isOneOfSeveral, content.options());
         // Without an owner nobody reads next, and the flag says where the next owner starts.
         boolean hasPosition = reader.hasOwner() || !hasFlag;
         if (lines.spare() != null) {
@@ -250,6 +261,9 @@ final class ReaderMarks {
             }
             brackets.draw(content.options(), position);
         }
+        if (!hasContinued) {
+ continued.above();
+}
         ticks.draw();
     }
 

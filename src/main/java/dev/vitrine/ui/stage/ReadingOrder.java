@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import java.util.Objects;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -22,8 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /// Shows on a consumer's card that it got records in another order than their producer sent them.
-/// It lists their keys in the order of reading, each with its number in the order of sending and in
-/// the colour of its partition.
+/// It shows both orders side by side, and says whether the records of each key kept theirs.
 ///
 /// @param width of the note
 record ReadingOrder(
@@ -34,6 +35,9 @@ record ReadingOrder(
         double width) {
     /// With more records there is no note.
     private static final int RECORDS_MAX = 20;
+
+    /// Of more records the note shows a part.
+    private static final int ROWS_MAX = 7;
 
     /// The note, or nothing if the order is the same or unknown.
     List<CardPart> parts(ReceivedRecords source) {
@@ -64,9 +68,7 @@ record ReadingOrder(
             }
             read.add(same.getFirst());
         }
-        boolean isInOrder =
-                read.equals(read.stream().sorted(Comparator.comparing(RecordFate::id)).toList());
-        return isInOrder ? List.of() : List.of(note(read));
+        return isInOrder(read) ? List.of() : List.of(note(read));
     }
 
     /// The records of the only producer that writes what the consumer reads.
@@ -86,36 +88,57 @@ record ReadingOrder(
         return sent;
     }
 
-    /// A line ends where the partition changes, or where it is full.
-    private CardNote note(List<RecordFate> read) {
-        double room = CardNote.inner(width);
-        List<CardPart> lines = words(say("read in this order:"), room);
-        List<CardPart.Span> line = new ArrayList<>();
-        int partition = read.getFirst().partition();
-        for (RecordFate fate : read) {
-            Ink ink = Ink.hueText(content.hue(new TopicPartition(fate.topic(), fate.partition())));
-            List<CardPart.Span> own =
-                    List.of(
-                            new CardPart.Span("#" + fate.id().number(), TextStyle.STRONG, Ink.TEXT),
-                            new CardPart.Span(fate.key() + " ", TextStyle.STRONG, ink));
-            List<CardPart.Span> longer = new ArrayList<>(line);
-            longer.addAll(own);
-            boolean fits = new CardPart.Line(longer).width(drawing) <= room;
-            if (!line.isEmpty() && (!fits || fate.partition() != partition)) {
-                lines.add(new CardPart.Line(line));
-                longer = own;
+    private static boolean isInOrder(List<RecordFate> read) {
+        return read.equals(asSent(read));
+    }
+
+    private static List<RecordFate> asSent(List<RecordFate> read) {
+        return read.stream().sorted(Comparator.comparing(RecordFate::id)).toList();
+    }
+
+    private static List<RecordFate> withKeyOf(RecordFate one, List<RecordFate> all) {
+        return all.stream().filter(each -> Objects.equals(each.key(), one.key())).toList();
+    }
+
+    private static boolean keepsKeysInOrder(List<RecordFate> read) {
+        return read.stream().allMatch(each -> isInOrder(withKeyOf(each, read)));
+    }
+
+    /// Records that were read in a row, and that show what is true of all.
+    private static List<RecordFate> shown(List<RecordFate> read) {
+        for (int to = read.size(); to >= ROWS_MAX; to--) {
+            List<RecordFate> part = read.subList(to - ROWS_MAX, to);
+            if (!isInOrder(part) && keepsKeysInOrder(part) == keepsKeysInOrder(read)) {
+                return part;
             }
-            line = longer;
-            partition = fate.partition();
         }
-        lines.add(new CardPart.Line(line));
-        lines.addAll(words(say("#1 was sent first"), room));
+        return read.subList(Math.max(0, read.size() - ROWS_MAX), read.size());
+    }
+
+    private CardNote note(List<RecordFate> read) {
+        List<RecordFate> shown = shown(read);
+        List<OrderColumns.Entry> entries = new ArrayList<>();
+        for (RecordFate fate : asSent(shown)) {
+            List<RecordFate> same = asSent(withKeyOf(fate, read));
+            String key = Objects.requireNonNullElse(fate.key(), "");
+            entries.add(
+                    new OrderColumns.Entry(
+                            key,
+                            same.size() == 1 ? "" : " " + (same.indexOf(fate) + 1),
+                            content.hue(new TopicPartition(fate.topic(), fate.partition())),
+                            shown.indexOf(fate)));
+        }
+        boolean isKept = keepsKeysInOrder(read);
+        List<CardPart> lines = new ArrayList<>(List.of(new OrderColumns(entries)));
+        lines.addAll(
+                CardPart.Line.wrapped(
+                        drawing,
+                        isKept ? say("each key in order") : say("a key is out of order"),
+                        TextStyle.STRONG,
+                        isKept ? Ink.GOOD_TEXT : Ink.DANGER_TEXT,
+                        CardNote.inner(width)));
         Subject subject = new Subject.OfClient(consumer.name());
         SignMeaning meaning = SignMeaning.of(Sign.ORDER, ClientColours.ink(consumer), subject);
         return new CardNote("order-" + consumer.name(), lines, false, meaning);
-    }
-
-    private List<CardPart> words(String text, double room) {
-        return CardPart.Line.wrapped(drawing, text, TextStyle.BODY, Ink.MUTED, room);
     }
 }

@@ -82,7 +82,9 @@ record Readings(Reader reader, List<Cell> cells) {
     }
 
     /// Two reads, of which the second did not simply follow the first.
-    record Break(Read before, Read after) {
+    ///
+    /// @param isRestart whether the second is the first one of a consumer that started again
+    record Break(Read before, Read after, boolean isRestart) {
         boolean goesBack() {
             return after.offset() <= before.offset();
         }
@@ -92,16 +94,39 @@ record Readings(Reader reader, List<Cell> cells) {
         }
     }
 
-    /// The last time that another member took over, or that the group went back or skipped records.
+    /// The last time that a member restarted or took over, or that the group went back or skipped
+    /// records.
     @Nullable Break lastBreak() {
         List<Read> reads = reader.reads();
+        int restart = restart();
         for (int i = reads.size() - 1; i > 0; i--) {
-            Break step = new Break(reads.get(i - 1), reads.get(i));
-            if (step.goesBack() || step.changesMember() || skips(step)) {
+            Break step = new Break(reads.get(i - 1), reads.get(i), i == restart);
+            if (step.isRestart() || step.goesBack() || step.changesMember() || skips(step)) {
                 return step;
             }
         }
         return null;
+    }
+
+    /// The index of the first read after a restart; -1 for none. It is known for a group's only
+    /// consumer on its only partition.
+    private int restart() {
+        boolean isKnown =
+                reader.knownFrom() == 0
+                        && reader.clients().size() == 1
+                        && reader.group().lags().size() == 1
+                        && !isShared();
+        return isKnown ? (int) reader.clients().getFirst().run().recordsBefore() : -1;
+    }
+
+    /// Whether the reader after a break began at the committed offset of that time. Otherwise
+    /// `auto.offset.reset` may have chosen the place.
+    boolean beganAtCommit(Break step) {
+        if (step.goesBack() || !(step.isRestart() || step.changesMember())) {
+            return false;
+        }
+        return reader.committed() >= step.after().offset()
+                && (!skips(step) || reader.commitsFirst());
     }
 
     private boolean skips(Break step) {

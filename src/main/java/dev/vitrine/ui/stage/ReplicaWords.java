@@ -40,6 +40,20 @@ final class ReplicaWords {
             barrier();
         }
         Replication.ofOnly(content).ifPresent(this::placeInList);
+        Replication.ofOnly(content).ifPresent(this::tookOver);
+    }
+
+    /// Marks a leader while the broker that usually leads is down.
+    private void tookOver(Replication only) {
+        PartitionView partition = only.partition();
+        if (partition.leader() == node
+                && content.isUp(node)
+                && !content.isUp(partition.preferredLeader())
+                && content.options().explains(Term.LEADER)
+                && !content.options().explains(Term.PREFERRED_LEADER)) {
+            SignMeaning meaning = SignMeaning.of(Sign.LEADER, Ink.ACCENT, only.replica(node));
+            write("took-over", say("took over"), meaning, false);
+        }
     }
 
     private void barrier() {

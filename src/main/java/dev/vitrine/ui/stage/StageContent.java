@@ -23,6 +23,9 @@ import java.util.TreeSet;
 final class StageContent {
     private static final int HUES_PER_TOPIC = 3;
 
+    /// In a lesson no partition has the colour of the first group.
+    private static final List<Integer> LESSON_HUES = List.of(0, 1, 2, 4, 5);
+
     private final Snapshot snapshot;
     private final long nowMs;
     private final StageOptions options;
@@ -200,7 +203,8 @@ final class StageContent {
     }
 
     int hue(TopicPartition id) {
-        return ordinals.getOrDefault(id.topic(), 0) * HUES_PER_TOPIC + id.partition();
+        int n = ordinals.getOrDefault(id.topic(), 0) * HUES_PER_TOPIC + id.partition();
+        return options.isLesson() ? LESSON_HUES.get(Math.floorMod(n, LESSON_HUES.size())) : n;
     }
 
     /// The hue of a topic, for glyphs that are too small for a hue per partition.

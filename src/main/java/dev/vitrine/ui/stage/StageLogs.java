@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
@@ -95,7 +97,7 @@ record StageLogs(
 
         LogLabels labels = new LogLabels(row, track);
         if (isNamed) {
-            new DeletedPlaces(row, track).draw();
+            new DeletedPlaces(row, track).draw(reasonForDeletion(partition));
             new OutOfDateWords(row, track).draw();
             labelNamedCells(labels, room.box);
             new StageLogElements(drawn).add();
@@ -132,6 +134,20 @@ record StageLogs(
         }
     }
 
+    /// Why a lesson's log has deleted records; empty if that is not explained, or not certain.
+    private String reasonForDeletion(PartitionView partition) {
+        StageOptions options = content.options();
+        TopicView topic = content.snapshot().topic(partition.id().topic());
+        if (topic == null || !options.isLesson()) {
+            return "";
+        }
+        return switch (topic.configs().getOrDefault("cleanup.policy", "delete")) {
+            case "compact" -> options.explains(Term.COMPACTION) ? say("by compaction") : "";
+            case "delete" -> options.explains(Term.RETENTION) ? say("the oldest, by retention") : "";
+            default -> "";
+        };
+    }
+
     private boolean isCompacted(PartitionView partition) {
         return content.topics().stream()
                 .filter(topic -> topic.name().equals(partition.id().topic()))
@@ -163,7 +179,7 @@ record StageLogs(
                 committedTo(node, partition, log, window),
                 LogRow.NEVER,
                 byEpoch ? LogRow.BY_EPOCH : content.hue(partition.id()),
-                truncation(partition, log),
+                truncation(partition, log, window),
                 marks,
                 needsRecords ? contents : null,
                 isCompacted(partition));
@@ -189,7 +205,7 @@ record StageLogs(
 
     /// A row has room for one: that with the lost records that the user asked to see, or else the
     /// newest.
-    private List<Truncation> truncation(PartitionView partition, ReplicaView log) {
+    private List<Truncation> truncation(PartitionView partition, ReplicaView log, OffsetWindow window) {
         List<Range> asked = wanted.lost() ? wanted.of(log.id()) : List.of();
         for (Ghost ghost : log.ghosts().reversed()) {
             if (ghost.lost().stream().anyMatch(lost -> asked.stream().anyMatch(lost::overlaps))) {
@@ -197,7 +213,17 @@ record StageLogs(
             }
         }
         Truncation newest = Truncation.newest(partition, log, content.nowMs());
-        return newest == null ? List.of() : List.of(newest);
+        if (newest == null) {
+            return List.of();
+        }
+        // Below a follower's offsets the line of the readers is free.
+        boolean fitsBelow =
+                window.detail() == Detail.NAMED
+                        && partition.leader() != log.node()
+                        && !content.options().coloursEpochs();
+        Ghost ghost = newest.ghost();
+        boolean isReplaced = ghost.lost().isEmpty() && ghost.range().to() <= log.logEndOffset();
+        return List.of(fitsBelow && isReplaced ? Truncation.belowItsOffsets(ghost) : newest);
     }
 
     private void labelNamedCells(LogLabels labels, Box cells) {

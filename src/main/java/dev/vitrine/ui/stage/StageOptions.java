@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.ui.draw.SignMeaning;
+
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
@@ -84,6 +86,13 @@ public record StageOptions(
         return references.stream()
                 .filter(each -> each.sign() == sign)
                 .anyMatch(each -> each.things().isEmpty() || each.subjects().contains(thing));
+    }
+
+    /// Whether a text of the step refers to a sign with this meaning.
+    boolean refersTo(SignMeaning meaning) {
+        return references.stream()
+                .filter(each -> each.sign() == meaning.sign())
+                .anyMatch(each -> each.subjects().stream().allMatch(meaning::isAbout));
     }
 
     boolean explains(Term term) {

@@ -13,7 +13,8 @@
 ///    (`LogScroll`, `StageLogElements`), and the package `ui.log` draws it with what
 ///    [RecordContents] knows. `ReaderMarks` puts the signs of each group's `Readings` on
 ///    `SignLines`, which are as high as the `ReaderRoom` says: `RecordWords`, `ReadTicks`,
-///    `PositionMarks`, `CommittedFlags` and `WaitingBrackets`. `Replication` has the facts for
+///    `PositionMarks`, `ContinuedMark`, `CommittedFlags` and `WaitingBrackets`. `SizeRuler` and
+///    `LatestWords` take a free line. `Replication` has the facts for
 ///    `InSyncFrame`, `CopyLines`, `ReplicaWords` and `LogSigns` (`MissingRecords`,
 ///    `DroppedRecords`, `MarkLines`), whose words take the `FreeRoom`. `Countdowns` says which
 ///    broker or client has a `Countdown`
@@ -22,7 +23,7 @@
 ///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with
 ///    `ProducerSummary`, `ConsumerSummary` and `StaleBadge`. Its signs are `ClientIcon`,
 ///    `ClientColours`, `ClientState` (from its `Membership`), and `NameTag`, `ProducerNote` and
-///    `ReadingOrder` on a `CardNote`. A `ClientOutline` stands for it before it starts.
+///    `ReadingOrder`, `CommitRule` and `AwaitedCopies` on a `CardNote`. A `ClientOutline` stands for it before it starts.
 ///    `GroupFrame` surrounds a group's cards and shows its `GroupHead`
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`

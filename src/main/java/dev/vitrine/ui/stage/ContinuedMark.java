@@ -1,0 +1,111 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+import dev.vitrine.ui.stage.ReaderMarks.Reader;
+
+import dev.vitrine.ui.log.OffsetWindow;
+
+import dev.vitrine.ui.theme.Tint;
+
+import dev.vitrine.ui.theme.Ink;
+
+import dev.vitrine.ui.draw.NumberFormats;
+
+import dev.vitrine.ui.draw.TextStyle;
+
+import dev.vitrine.ui.draw.Shape;
+
+import dev.vitrine.ui.draw.DrawingBuilder;
+
+import dev.vitrine.ui.draw.Box;
+
+import dev.vitrine.lesson.Sign;
+
+/// Shows where a group last continued after a break, and why there: a dashed line before the first
+/// record after the break, with words.
+///
+/// @param knowsCommits whether the words may speak of the committed offset
+record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
+    private static final double GAP = 5;
+    private static final double WIDTH = 1.5;
+
+    /// @return false if the spare line has no room for it
+    boolean below() {
+        return draw(lines.spare());
+    }
+
+    /// Takes what the flags have left of the line above the cells.
+    void above() {
+        draw(lines.above());
+    }
+
+    private boolean draw(@Nullable Box line) {
+        Readings.Break last = readings.lastBreak();
+        OffsetWindow window = lines.track().window();
+        if (last == null || line == null || !window.shows(last.after().offset())) {
+            return false;
+        }
+        long offset = last.after().offset();
+        double x = window.edge(offset);
+        for (String text : texts(last)) {
+            double width = GAP + lines.drawing().width(text, TextStyle.STRONG);
+            for (double left : List.of(x, x - width)) {
+                Box box = SignLines.in(line, left, width);
+                if (lines.take(box)) {
+                    paint(text, box, offset);
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /// From the longest to the shortest.
+    private List<String> texts(Readings.Break last) {
+        String offset = NumberFormats.grouped(last.after().offset());
+        String place =
+                knowsCommits && readings.beganAtCommit(last) ? say("committed %s", offset) : offset;
+        String name = TurnControl.nameOf(last.after().consumer());
+        if (last.changesMember()) {
+            return List.of(
+                    say("%s took over at %s", name, place),
+                    say("taken over at %s", place),
+                    say("taken over at %s", offset));
+        }
+        if (last.isRestart()) {
+            return List.of(
+                    say("%s restarted at %s", name, place),
+                    say("restarted at %s", place),
+                    say("restarted at %s", offset));
+        }
+        return List.of(
+                last.goesBack() ? say("went back to %s", offset) : say("jumped to %s", offset));
+    }
+
+    private void paint(String text, Box box, long offset) {
+        Reader reader = readings.reader();
+        Ink ink = reader.textInk();
+        Box cells = lines.track().box();
+        double x = lines.track().window().edge(offset);
+        // It runs between the cells, and between the ticks of other groups.
+        List<Double> ys =
+                box.y() < cells.y()
+                        ? List.of(box.y(), cells.bottom())
+                        : List.of(cells.bottom(), box.bottom());
+        DrawingBuilder drawing = lines.drawing();
+        drawing.add(new Shape.Path(List.of(x, x), ys, WIDTH, Tint.of(ink), Shape.Dash.DASHED));
+        double left = box.x() < x ? box.x() : x + GAP;
+        drawing.label(left, box.centreY(), text, TextStyle.STRONG, ink, lines.track().on());
+        lines.describe(
+                lines.log().row().id("continued-" + reader.group().name()),
+                text,
+                text,
+                box,
+                reader.meaning(Sign.CONTINUED, ink, lines.replica()).at(offset, offset + 1));
+    }
+}
