@@ -43,7 +43,7 @@ final class LessonRecorder extends StepAudience {
     private static final int RECORDS_MAX = 200;
 
     /// So many orders make a first screen that shows what the cluster does.
-    private static final long ORDERS_OF_WELCOME = 20;
+    private static final long ORDERS_OF_WELCOME = 6;
 
     private final Subscription events;
     private final Recording recording;

@@ -50,8 +50,12 @@ final class WelcomeJourneyTest {
                     "who took over",
                     () ->
                             text(open, "#who-took-over")
-                                    .matches("Broker 2 .* now leads orders-1\\."));
+                                    .matches("Broker 2 is down. Broker 3 .* is the new leader\\."));
             awaitText(open, "#sentence", "Orders lost: 0. The kitchen goes on cooking.");
+            assertThat(Fx.on(() -> open.window().layout().stage().drawing().elements()))
+                    .extracting(DrawnElement::id)
+                    .contains("took-over-3")
+                    .anyMatch(id -> id.startsWith("cell-orders-0@3-"));
             assertThat(Fx.on(() -> text(open, "#own-brokers")))
                     .contains("Vitrine's own", "Apache Kafka 4.4", "not affiliated");
 
@@ -124,7 +128,7 @@ final class WelcomeJourneyTest {
     @Tag("slow")
     void welcomeThatDoesNotStartSaysWhyAndCanBeTriedAgain() throws IOException {
         String good = Files.readString(LESSONS.welcome().orElseThrow());
-        String rate = "\"recordsPerSecond\": 2,";
+        String rate = "\"recordsPerSecond\": 1,";
         Path file = home.resolve("welcome.json");
         Files.writeString(
                 file,

@@ -137,7 +137,7 @@ record ProducerNote(
             }
         }
         String rule =
-                say("No key: it changes the partition after %s", PartitionGauge.kilobytes(limit));
+                say("No key: it picks a partition anew after %s", PartitionGauge.kilobytes(limit));
         List<CardPart> lines =
                 CardPart.Line.wrapped(
                         drawing, rule, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));

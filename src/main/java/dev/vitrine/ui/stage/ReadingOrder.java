@@ -37,7 +37,7 @@ record ReadingOrder(
     private static final int RECORDS_MAX = 20;
 
     /// Of more records the note shows a part.
-    private static final int ROWS_MAX = 7;
+    private static final int ROWS_MAX = 8;
 
     /// The note, or nothing if the order is the same or unknown.
     List<CardPart> parts(ReceivedRecords source) {

@@ -33,7 +33,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.Sign;
 
 /// Draws `retention.bytes` as a ruler below the newest records that fit into it. Records before it
-/// are still there because Kafka deletes only whole segments.
+/// are still there because Kafka deletes only whole segments. A step that refers to other things has no ruler.
 record SizeRuler(SignLines lines, StageContent content) {
     private static final double WIDTH = 2;
     private static final double END = 6;
@@ -41,8 +41,11 @@ record SizeRuler(SignLines lines, StageContent content) {
     void draw(Box line) {
         ReplicaView log = lines.log().row().log();
         TopicView topic = content.snapshot().topic(log.id().topic());
+        SignMeaning meaning = SignMeaning.of(Sign.SIZE_LIMIT, Ink.WARNING_TEXT, lines.replica());
+        StageOptions options = content.options();
         if (topic == null
-                || !content.options().explains(Term.RETENTION)
+                || !(options.references().isEmpty() || options.refersTo(meaning))
+                || !options.explains(Term.RETENTION)
                 || !topic.configs().getOrDefault("cleanup.policy", "delete").equals("delete")) {
             return;
         }
@@ -60,15 +63,14 @@ record SizeRuler(SignLines lines, StageContent content) {
         if (drawing.pillWidth(text) > span.width() || !lines.take(span)) {
             return;
         }
-        Ink ink = Ink.WARNING_TEXT;
+        Ink ink = meaning.ink();
         double y = span.centreY();
         drawing.add(new Shape.Line(span.x(), y, span.right(), y, WIDTH, Tint.of(ink)));
         for (double x : List.of(span.x(), span.right())) {
             drawing.add(new Shape.Line(x, y - END, x, y + END, WIDTH, Tint.of(ink)));
         }
         drawing.pill(span.centreX(), y, text, ink, true);
-        SignMeaning meaning = SignMeaning.of(Sign.SIZE_LIMIT, ink, lines.replica());
-        drawing.sign(lines.log().row().id("size-limit"), text, span, meaning);
+        drawing.sign(lines.log().row().id("size-limit"), text, span, meaning.at(from, from + records));
         beyond(line, from);
     }
 

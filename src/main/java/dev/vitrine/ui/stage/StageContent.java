@@ -24,7 +24,7 @@ final class StageContent {
     private static final int HUES_PER_TOPIC = 3;
 
     /// In a lesson no partition has the colour of the first group.
-    private static final List<Integer> LESSON_HUES = List.of(0, 1, 2, 4, 5);
+    private static final List<Integer> LESSON_HUES = List.of(0, 1, 2, 4, 5, 2, 1, 0, 4);
 
     private final Snapshot snapshot;
     private final long nowMs;

@@ -1,5 +1,9 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.lesson.Sign;
+
+import dev.vitrine.lesson.Reference;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -51,6 +55,7 @@ class ClientSignsTest {
     private final ClusterScript script = new ClusterScript();
     private final Set<Term> terms = EnumSet.allOf(Term.class);
     private final List<Action> actions = new ArrayList<>();
+    private final List<Reference> references = new ArrayList<>();
     private final Sent sent = new Sent();
     private final List<ReceivedRecord> received = new ArrayList<>();
 
@@ -103,7 +108,7 @@ class ClientSignsTest {
                     stage.setReceived((_, _, _) -> received);
                     stage.setOptions(
                             new StageOptions(
-                                    true, terms, List.of(), actions, Links.CLEAR, List.of(), null));
+                                    true, terms, List.of(), actions, Links.CLEAR, references, null));
                     return stage.draw(input, new FontMeasure());
                 });
         assertThat(LayoutFaults.of(drawing, WIDTH, HEIGHT, 1)).isEmpty();
@@ -360,7 +365,7 @@ class ClientSignsTest {
 
         received.add(received.removeFirst());
 
-        assertThat(element("order-ann").text()).containsSubsequence("#2 Ben", "#1 Ann");
+        assertThat(element("order-ann").text().lines()).containsExactly("sent: Ann, Ben", "read: Ben, Ann", "each key in order");
     }
 
     @Test
@@ -371,6 +376,16 @@ class ClientSignsTest {
         assertThat(element("note-shop").text().lines())
                 .containsExactly(
                         "without a key:", "3 in a row → orders-1", "1 in a row → orders-0");
+    }
+
+    @Test
+    void noteThatATextRefersToMeasuresTheBytesOfEachTurn() {
+        script.producer("shop", "orders", Map.of("bytes", "6000"));
+        references.add(new Reference("", "it", "", true, "note", Sign.NOTE, List.of(), null));
+        List.of(1, 1, 1, 1, 1, 1, 0).forEach(partition -> send(null, partition));
+
+        assertThat(element("note-shop").text().lines())
+                .endsWith("orders-1 18 kB", "orders-1 18 kB", "orders-0 6 kB");
     }
 
     @Test

@@ -84,16 +84,17 @@ final class DeletedRecordsTest {
     }
 
     @Test
-    void deletedRecordsLieBesideThoseThatHaveTheirOffsetsNow() {
+    void deletedRecordsLieBelowThoseThatHaveTheirOffsetsNow() {
         replaceFiveRecords();
         Drawing drawing = draw(ZoomLevel.RECORDS);
-        Box last = element(drawing, "cell-orders-0@3-14").bounds();
+        Box first = element(drawing, "cell-orders-0@3-10").bounds();
         assertThat(marks(drawing))
                 .hasSize(5)
                 .allMatch(mark -> mark.state().equals("TRUNCATED"))
-                .allMatch(mark -> mark.bounds().x() > last.right());
+                .allMatch(mark -> mark.bounds().y() > first.bottom());
+        assertThat(marks(drawing).getFirst().bounds().x()).isEqualTo(first.x());
         assertThat(element(drawing, "deleted-orders-0@3").text())
-                .isEqualTo("deleted: the new leader's records replace them");
+                .isEqualTo("deleted: only this broker had them");
     }
 
     @Test

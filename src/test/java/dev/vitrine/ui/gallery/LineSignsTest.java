@@ -135,6 +135,14 @@ final class LineSignsTest {
     }
 
     @Test
+    void answerOfTheOldLeaderIsNotOnTheLineToTheNewOne() {
+        send(1, "Ann: 1 tea");
+        store(1, 1);
+        failOver();
+        assertThat(signs()).isEmpty();
+    }
+
+    @Test
     void heldRecordWaitsInFrontOfABarrier() {
         fault("hold PRODUCE clients->1");
         send(1, "Fay 7 €");

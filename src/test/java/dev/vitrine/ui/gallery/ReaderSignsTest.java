@@ -1,5 +1,9 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.event.Reason;
+
+import dev.vitrine.event.Event;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.TopicPartition;
@@ -158,7 +162,7 @@ class ReaderSignsTest {
         records.reads("kitchen", "cook", 7, 8);
         assertThat(signs(Sign.UNREAD)).isEmpty();
         assertThat(offsets(Sign.SKIPPED)).containsExactly(4L, 5L, 6L);
-        assertThat(texts(Sign.CONTINUED)).containsExactly("continued here");
+        assertThat(texts(Sign.CONTINUED)).containsExactly("jumped to 7");
         assertThat(offsets(Sign.CONTINUED)).containsExactly(7L);
     }
 
@@ -169,19 +173,43 @@ class ReaderSignsTest {
         assertThat(texts(Sign.TWICE)).containsExactly("×2");
         assertThat(offsets(Sign.TWICE)).containsExactly(2L, 3L);
         assertThat(offsets(Sign.READ)).containsExactly(0L, 1L, 4L, 5L);
-        assertThat(texts(Sign.CONTINUED)).containsExactly("began again here");
+        assertThat(texts(Sign.CONTINUED)).containsExactly("went back to 2");
     }
 
     @Test
     void stretchesNameTheirMembers() {
         records.reads("kitchen", "helper", 4).reads("kitchen", "cook", 4, 10);
+        script.commit("kitchen", ORDERS, 10);
 
         assertThat(signs(Sign.READ))
                 .extracting(DrawnElement::tip)
                 .containsExactly("Read by helper", "Read by cook");
         assertThat(draw().labels())
                 .extracting(Shape.Label::text)
-                .contains("Helper", "Cook continued here");
+                .contains("Helper", "Cook took over at committed 4");
+    }
+
+    @Test
+    void consumerThatStartsAgainLeavesATraceWhereItWentOn() {
+        records.reads("kitchen", "cook", 4);
+        script.consumed("cook", 4);
+        script.commit("kitchen", ORDERS, 4);
+        script.emit(new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), "cook", Reason.NONE));
+        script.consumer("cook", "orders", "kitchen");
+        assertThat(signs(Sign.CONTINUED)).isEmpty();
+
+        records.reads("kitchen", "cook", 4, 10);
+
+        assertThat(texts(Sign.CONTINUED)).containsExactly("Cook restarted at committed 4");
+        assertThat(offsets(Sign.CONTINUED)).containsExactly(4L);
+    }
+
+    @Test
+    void consumerCountsOnlyTheRecordsThatItCanRead() {
+        script.append(1, "orders", 0, 10, 11, 0);
+        script.consumed("cook", 10);
+
+        assertThat(draw().labels()).extracting(Shape.Label::text).contains("has read 10 of 10");
     }
 
     @Test
