@@ -9,6 +9,7 @@ import java.util.Optional;
 public enum Sign {
     RECORDS("the cells of records in a log"),
     LEADER("the word that marks a leader"),
+    TOOK_OVER("the words at a leader while the broker that usually leads is down"),
     FOLLOWER("the word that marks a follower"),
     ISR("the frame around the in-sync replicas, or the marks on them"),
     COPY_LINE("the line from a leader to a follower"),

@@ -216,9 +216,9 @@ public final class Projector implements Copyable {
                 deliveries.progressed(e);
             }
             case Event.ConsumerProgressed e -> {
- clients.consumed(e);
- runs.progressed(e.client(), e.consumed());
-}
+                clients.consumed(e);
+                runs.progressed(e.client(), e.consumed());
+            }
             case Event.ConsumerRebalanced e -> groups.rebalanced(e);
             case Event.ConsumerPaused e -> groups.paused(e);
             case Event.ClientBelieved e -> clientMetadata.onClientBelieved(e);

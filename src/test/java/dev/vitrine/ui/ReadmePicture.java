@@ -21,9 +21,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Makes the animation of the README from a real run: a student kills the leader, and the shop sends
-/// its orders again. `mvn -q -Pbench -Dbench=dev.vitrine.ui.ReadmePicture`. Look at it before you
-/// commit it.
+/// Makes the animation of the README from a real run: a student kills the leader, and the shop
+/// sends its orders again. `mvn -q -Pbench -Dbench=dev.vitrine.ui.ReadmePicture`. Look at it before
+/// you commit it.
 final class ReadmePicture {
     private static final Path FILE = Path.of("assets", "kill-the-leader.gif");
     private static final int WIDTH = 1_280;

@@ -124,6 +124,6 @@ public final class ClientRunsFold implements Copyable {
                         run.wasToldToStop,
                         run.hasCrashed,
                         run.producerEpoch,
- run.recordsBefore);
+                        run.recordsBefore);
     }
 }

@@ -38,12 +38,16 @@ public record DeletedPlaces(LogRow row, LogTrack track) {
                 drawing.add(new Shape.Icon(Shape.Glyph.DASH, box, edge));
             } else {
                 String why =
-                        isLarge ? spans.fitting(List.of(reason), TextStyle.NAME, box.width() - 4 * EDGE) : "";
+                        isLarge
+                                ? spans.fitting(
+                                        List.of(reason), TextStyle.NAME, box.width() - 4 * EDGE)
+                                : "";
                 double y = box.centreY() - (why.isEmpty() ? 0 : TextStyle.NAME.height() / 2);
                 drawing.labelCentred(box.centreX(), y, word, style, Tint.of(ink), on);
                 if (!why.isEmpty()) {
                     double below = y + style.height() - 1;
-                    drawing.labelCentred(box.centreX(), below, why, TextStyle.NAME, Tint.of(ink), on);
+                    drawing.labelCentred(
+                            box.centreX(), below, why, TextStyle.NAME, Tint.of(ink), on);
                 }
             }
             spans.name(Sign.DELETED, span, word, box, Ink.TEXT);

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.log;
 
-import java.util.Map;
-
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.RecordHighlight;
@@ -13,7 +11,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.BiConsumer;
 
 /// Draws one replica's log: its records, its truncated records, the frames around highlighted
@@ -89,7 +87,8 @@ public record LogDrawing(LogRow row, LogTrack track) {
 
     /// The place of truncated records below the offsets of some cells.
     public static Box belowOffsets(Box cells) {
-        return new Box(cells.x(), cells.bottom() + PAST_OFFSETS, cells.width(), HEIGHT_PAST_OFFSETS);
+        return new Box(
+                cells.x(), cells.bottom() + PAST_OFFSETS, cells.width(), HEIGHT_PAST_OFFSETS);
     }
 
     private void draw(Run run) {

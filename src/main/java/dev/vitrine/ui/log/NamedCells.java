@@ -1,7 +1,5 @@
 package dev.vitrine.ui.log;
 
-import java.util.Map;
-
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -13,7 +11,7 @@ import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Set;
+import java.util.Map;
 
 /// Draws cells with the text of their record.
 ///
@@ -22,7 +20,8 @@ import java.util.Set;
 ///
 /// @param outOfDate the offsets whose cells are grey, with the room for words at their foot
 /// @param showsValues whether cells have a second line, with the value below the key
-record NamedCells(LogTrack track, ReplicaRole role, Map<Long, Double> outOfDate, boolean showsValues) {
+record NamedCells(
+        LogTrack track, ReplicaRole role, Map<Long, Double> outOfDate, boolean showsValues) {
     static final double RADIUS = 5;
     private static final double EDGE = 1.5;
     private static final double OFFLINE_SHARE = 0.3;

@@ -1,9 +1,5 @@
 package dev.vitrine.ui.log;
 
-import java.util.TreeMap;
-
-import java.util.Map;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -16,6 +12,8 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// Writes "out of date" across the foot of the cells whose key has a newer record.
 public record OutOfDateWords(LogRow row, LogTrack track) {

@@ -1,15 +1,13 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-
-import dev.vitrine.event.TopicPartition;
-
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.projection.snapshot.Delivery.Attempt;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -33,7 +31,11 @@ final class AnswerNote {
 
     /// @param taken the places of other signs; gets that of this one
     static void draw(
-            DrawingBuilder drawing, StageContent content, ClientView producer, LinkLines lines, List<Box> taken) {
+            DrawingBuilder drawing,
+            StageContent content,
+            ClientView producer,
+            LinkLines lines,
+            List<Box> taken) {
         Delivery delivery = producer.delivery();
         Produced totals = producer.produced();
         List<Shape.Wire> wires = lines.ofProducer(producer.name());

@@ -2,31 +2,20 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import java.util.ArrayList;
-
-import java.util.List;
-
-import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
-
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 
-import dev.vitrine.ui.draw.NumberFormats;
-
-import dev.vitrine.ui.draw.TextStyle;
-
-import dev.vitrine.ui.draw.SignMeaning;
-
-import dev.vitrine.ui.draw.DrawingBuilder;
-
-import dev.vitrine.projection.snapshot.Subject;
-
-import dev.vitrine.lesson.Sign;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Lists on a producer's card the in-sync replicas, and whether its answer waits for each. It is
 /// shown while a text refers to it, for a topic with one partition.
@@ -50,7 +39,8 @@ record AwaitedCopies(
         List<CardPart> lines = new ArrayList<>();
         lines.add(CardPart.Line.of(say("acks=%s waits for:", acks), TextStyle.STRONG, Ink.TEXT));
         for (int node : partition.isr().stream().sorted().toList()) {
-            CardPart.Span name = new CardPart.Span(say("Broker %s", node), TextStyle.BODY, Ink.TEXT);
+            CardPart.Span name =
+                    new CardPart.Span(say("Broker %s", node), TextStyle.BODY, Ink.TEXT);
             lines.add(new CardPart.Line(List.of(name, state(partition, node, acks))));
         }
         return List.of(new CardNote("acks-" + producer.name(), lines, false, meaning));

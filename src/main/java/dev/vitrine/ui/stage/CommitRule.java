@@ -2,30 +2,23 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import java.util.List;
-
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 
-import dev.vitrine.projection.snapshot.Snapshot.ClientView;
-
-import dev.vitrine.lesson.ChangeableSetting;
-
-import dev.vitrine.ui.theme.Ink;
-
-import dev.vitrine.ui.draw.TextStyle;
-
-import dev.vitrine.ui.draw.SignMeaning;
-
-import dev.vitrine.ui.draw.DrawingBuilder;
-
-import dev.vitrine.projection.snapshot.Subject;
-
-import dev.vitrine.lesson.Sign;
+import java.util.List;
 
 /// Says on a consumer's card when it commits, while a text refers to that.
 ///
 /// @param width of the note
-record CommitRule(DrawingBuilder drawing, StageOptions options, StageClient consumer, double width) {
+record CommitRule(
+        DrawingBuilder drawing, StageOptions options, StageClient consumer, double width) {
     List<CardPart> parts() {
         ClientView view = consumer.view();
         SignMeaning meaning =

@@ -1,12 +1,10 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-
-import dev.vitrine.lesson.Term;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;

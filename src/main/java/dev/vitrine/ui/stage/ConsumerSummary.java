@@ -215,7 +215,9 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
                     records +=
                             log == null
                                     ? partition.highWatermark()
-                                    : log.highWatermark() - log.markersFrom(0) + log.markersFrom(log.highWatermark());
+                                    : log.highWatermark()
+                                            - log.markersFrom(0)
+                                            + log.markersFrom(log.highWatermark());
                 }
             }
         }

@@ -2,29 +2,20 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.stage.ReaderMarks.Reader;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-
-import dev.vitrine.ui.stage.ReaderMarks.Reader;
-
-import dev.vitrine.ui.log.OffsetWindow;
-
-import dev.vitrine.ui.theme.Tint;
-
-import dev.vitrine.ui.theme.Ink;
-
-import dev.vitrine.ui.draw.NumberFormats;
-
-import dev.vitrine.ui.draw.TextStyle;
-
-import dev.vitrine.ui.draw.Shape;
-
-import dev.vitrine.ui.draw.DrawingBuilder;
-
-import dev.vitrine.ui.draw.Box;
-
-import dev.vitrine.lesson.Sign;
 
 /// Shows where a group last continued after a break, and why there: a dashed line before the first
 /// record after the break, with words.

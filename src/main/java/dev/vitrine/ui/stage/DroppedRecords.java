@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.ui.log.LogDrawing;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -12,6 +10,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Truncation;
 import dev.vitrine.ui.theme.Ink;
@@ -78,8 +77,12 @@ record DroppedRecords(LogSigns signs) {
         Optional<Box> words = signs.note(low, low.right(), text, Ink.DANGER_TEXT);
         SignMeaning meaning = signs.meaning(Sign.DELETED, Ink.DANGER_TEXT);
         signs.sign(
-                "deleted", text, words.map(low::union).orElse(low), meaning.at(range.from(), range.to()));
-        if (range.to() == signs.log().logEndOffset() && signs.drawn().row().role() != ReplicaRole.GONE) {
+                "deleted",
+                text,
+                words.map(low::union).orElse(low),
+                meaning.at(range.from(), range.to()));
+        if (range.to() == signs.log().logEndOffset()
+                && signs.drawn().row().role() != ReplicaRole.GONE) {
             signs.note(cells, signs.end(), say("copied from the new leader"), Ink.GOOD_TEXT);
         }
     }

@@ -1,26 +1,18 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.ui.model.TransactionPart;
-
 import static dev.vitrine.text.Texts.say;
 
-import java.util.Set;
-
-import java.util.List;
-
-import dev.vitrine.ui.log.RecordState;
-
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.Cell;
-
+import dev.vitrine.ui.log.RecordState;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 
-import dev.vitrine.ui.draw.SignMeaning;
-
-import dev.vitrine.ui.draw.DrawingBuilder;
-
-import dev.vitrine.ui.draw.Box;
-
-import dev.vitrine.lesson.Sign;
+import java.util.List;
+import java.util.Set;
 
 /// Writes "latest" below the latest record of each key of a compacted log, while a text refers to
 /// that.

@@ -2,21 +2,15 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import java.util.Comparator;
-
-import java.util.List;
-
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
-import dev.vitrine.ui.theme.Ink;
-
-import dev.vitrine.ui.draw.TextStyle;
-
-import dev.vitrine.ui.draw.Shape;
-
-import dev.vitrine.ui.draw.DrawingBuilder;
-
-import dev.vitrine.ui.draw.Box;
+import java.util.Comparator;
+import java.util.List;
 
 /// Two columns of records, as they were sent and as they were read. A line joins the two places of
 /// each record, so lines cross where one record has overtaken another.

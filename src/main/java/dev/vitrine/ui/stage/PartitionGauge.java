@@ -2,21 +2,14 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.theme.Tint;
-
-import dev.vitrine.ui.theme.Ink;
-
-import dev.vitrine.ui.draw.NumberFormats;
-
-import dev.vitrine.ui.draw.TextStyle;
-
-import dev.vitrine.ui.draw.Shape;
-
-import dev.vitrine.ui.draw.DrawingBuilder;
-
-import dev.vitrine.ui.draw.Box;
-
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
 
 /// A bar for the bytes that a producer has sent to one partition in a row. When the bar is full, a
 /// producer without keys chooses a partition again.

@@ -6,13 +6,10 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.MarkNames;
-import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.stage.ReaderMarks.Reader;
-import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;

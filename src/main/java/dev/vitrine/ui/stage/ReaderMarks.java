@@ -262,8 +262,8 @@ final class ReaderMarks {
             brackets.draw(content.options(), position);
         }
         if (!hasContinued) {
- continued.above();
-}
+            continued.above();
+        }
         ticks.draw();
     }
 

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import java.util.Objects;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -22,6 +20,7 @@ import dev.vitrine.workload.RecordId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /// Shows on a consumer's card that it got records in another order than their producer sent them.
 /// It shows both orders side by side, and says whether the records of each key kept theirs.

@@ -51,7 +51,7 @@ final class ReplicaWords {
                 && !content.isUp(partition.preferredLeader())
                 && content.options().explains(Term.LEADER)
                 && !content.options().explains(Term.PREFERRED_LEADER)) {
-            SignMeaning meaning = SignMeaning.of(Sign.LEADER, Ink.ACCENT, only.replica(node));
+            SignMeaning meaning = SignMeaning.of(Sign.TOOK_OVER, Ink.ACCENT, only.replica(node));
             write("took-over", say("took over"), meaning, false);
         }
     }

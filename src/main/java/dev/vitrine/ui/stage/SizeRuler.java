@@ -2,38 +2,27 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
-
-import dev.vitrine.ui.log.OffsetWindow;
-
-import dev.vitrine.ui.theme.Tint;
-
-import dev.vitrine.ui.theme.Ink;
-
-import dev.vitrine.ui.draw.NumberFormats;
-
-import dev.vitrine.ui.draw.TextStyle;
-
-import dev.vitrine.ui.draw.SignMeaning;
-
-import dev.vitrine.ui.draw.Shape;
-
-import dev.vitrine.ui.draw.DrawingBuilder;
-
-import dev.vitrine.ui.draw.Box;
-
-import dev.vitrine.lesson.Term;
-
-import dev.vitrine.lesson.Sign;
-
 /// Draws `retention.bytes` as a ruler below the newest records that fit into it. Records before it
-/// are still there because Kafka deletes only whole segments. A step that refers to other things has no ruler.
+/// are still there because Kafka deletes only whole segments. A step that refers to other things
+/// has no ruler.
 record SizeRuler(SignLines lines, StageContent content) {
     private static final double WIDTH = 2;
     private static final double END = 6;
@@ -70,7 +59,8 @@ record SizeRuler(SignLines lines, StageContent content) {
             drawing.add(new Shape.Line(x, y - END, x, y + END, WIDTH, Tint.of(ink)));
         }
         drawing.pill(span.centreX(), y, text, ink, true);
-        drawing.sign(lines.log().row().id("size-limit"), text, span, meaning.at(from, from + records));
+        drawing.sign(
+                lines.log().row().id("size-limit"), text, span, meaning.at(from, from + records));
         beyond(line, from);
     }
 

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
@@ -10,6 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.NumberFormats;
@@ -143,7 +142,8 @@ record StageLogs(
         }
         return switch (topic.configs().getOrDefault("cleanup.policy", "delete")) {
             case "compact" -> options.explains(Term.COMPACTION) ? say("by compaction") : "";
-            case "delete" -> options.explains(Term.RETENTION) ? say("the oldest, by retention") : "";
+            case "delete" ->
+                    options.explains(Term.RETENTION) ? say("the oldest, by retention") : "";
             default -> "";
         };
     }
@@ -205,7 +205,8 @@ record StageLogs(
 
     /// A row has room for one: that with the lost records that the user asked to see, or else the
     /// newest.
-    private List<Truncation> truncation(PartitionView partition, ReplicaView log, OffsetWindow window) {
+    private List<Truncation> truncation(
+            PartitionView partition, ReplicaView log, OffsetWindow window) {
         List<Range> asked = wanted.lost() ? wanted.of(log.id()) : List.of();
         for (Ghost ghost : log.ghosts().reversed()) {
             if (ghost.lost().stream().anyMatch(lost -> asked.stream().anyMatch(lost::overlaps))) {

@@ -1,13 +1,12 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.ui.draw.SignMeaning;
-
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.SignMeaning;
 
 import org.jspecify.annotations.Nullable;
 

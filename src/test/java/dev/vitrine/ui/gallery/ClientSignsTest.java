@@ -1,9 +1,5 @@
 package dev.vitrine.ui.gallery;
 
-import dev.vitrine.lesson.Sign;
-
-import dev.vitrine.lesson.Reference;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -13,6 +9,8 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.event.TransactionState;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
@@ -108,7 +106,13 @@ class ClientSignsTest {
                     stage.setReceived((_, _, _) -> received);
                     stage.setOptions(
                             new StageOptions(
-                                    true, terms, List.of(), actions, Links.CLEAR, references, null));
+                                    true,
+                                    terms,
+                                    List.of(),
+                                    actions,
+                                    Links.CLEAR,
+                                    references,
+                                    null));
                     return stage.draw(input, new FontMeasure());
                 });
         assertThat(LayoutFaults.of(drawing, WIDTH, HEIGHT, 1)).isEmpty();
@@ -365,7 +369,8 @@ class ClientSignsTest {
 
         received.add(received.removeFirst());
 
-        assertThat(element("order-ann").text().lines()).containsExactly("sent: Ann, Ben", "read: Ben, Ann", "each key in order");
+        assertThat(element("order-ann").text().lines())
+                .containsExactly("sent: Ann, Ben", "read: Ben, Ann", "each key in order");
     }
 
     @Test

@@ -1,11 +1,9 @@
 package dev.vitrine.ui.gallery;
 
-import dev.vitrine.event.Reason;
-
-import dev.vitrine.event.Event;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.event.Event;
+import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;

@@ -1,37 +1,30 @@
 package dev.vitrine.ui.gallery;
 
-import java.util.Set;
-
-import java.util.Map;
-
-import java.util.ArrayList;
-
-import java.util.List;
-
-import dev.vitrine.ui.draw.SignMeaning;
-
-import dev.vitrine.lesson.Term;
-
-import dev.vitrine.lesson.Sign;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /// The signs that say why something happens. Most appear only while a text refers to them.
 class ReasonSignsTest {
@@ -63,7 +56,13 @@ class ReasonSignsTest {
                         true, EnumSet.allOf(Term.class), List.of(), Links.CLEAR, references, null));
         DrawingInput input =
                 new DrawingInput(
-                        script.snapshot(), script.nowMs(), WIDTH, HEIGHT, 0, null, Theme.LIGHT.palette());
+                        script.snapshot(),
+                        script.nowMs(),
+                        WIDTH,
+                        HEIGHT,
+                        0,
+                        null,
+                        Theme.LIGHT.palette());
         Drawing drawing = Fx.on(() -> stage.draw(input, new FontMeasure()));
         assertThat(LayoutFaults.of(drawing, WIDTH, HEIGHT, 1)).isEmpty();
         return drawing.elements().stream()
@@ -100,7 +99,9 @@ class ReasonSignsTest {
         assertThat(signs(Sign.LATEST)).isEmpty();
 
         referTo(Sign.LATEST);
-        assertThat(offsets(Sign.LATEST)).extracting(Range::from).containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(offsets(Sign.LATEST))
+                .extracting(Range::from)
+                .containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
     @Test
@@ -114,8 +115,12 @@ class ReasonSignsTest {
         referTo(Sign.ACKS);
         assertThat(lines(Sign.ACKS))
                 .containsExactly(
-                        "acks=1 waits for:", "Broker 1 has all", "Broker 2 not needed",
-                        "acks=all waits for:", "Broker 1 has all", "Broker 2 lacks 2");
+                        "acks=1 waits for:",
+                        "Broker 1 has all",
+                        "Broker 2 not needed",
+                        "acks=all waits for:",
+                        "Broker 1 has all",
+                        "Broker 2 lacks 2");
     }
 
     @Test

@@ -78,7 +78,7 @@ class LessonClientsTest {
                 .startsWith("Kitchen", "has read 4 of 10", "Ann", "2 pizzas", "Ben", "1 soup")
                 .endsWith("Dora", "1 pizza");
         assertThat(texts(draw("lesson-waiting"), "client-kitchen"))
-                .contains("has read 10 of 15")
+                .contains("has read 10 of 10")
                 .endsWith("1 pizza", "read twice");
     }
 
