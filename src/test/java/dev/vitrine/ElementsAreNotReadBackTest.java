@@ -48,8 +48,8 @@ final class ElementsAreNotReadBackTest {
                     "is a part of the id of the ring around the element",
                     "Rings tip",
                     "is a part of the tip of the ring",
-                    "ZoomTransition id",
-                    "finds the same element at the other zoom level");
+                    "MovingShapes id",
+                    "finds the same element in the other layout");
 
     @Test
     void noStringOfAnElementIsReadToFindOutWhatItStandsFor()

@@ -142,34 +142,41 @@ public final class FaultTemplate {
         return end;
     }
 
-    /// Checks the syntax, with a different node for each expression.
+    /// Checks the numbers of brokers and the syntax.
     private void check(String source, Json.Str from, SymbolTable symbols) {
+        for (Part part : parts) {
+            if (part instanceof Part.Node(Expression.Constant(Value.Number(long id), Value.Type _))
+                    && (id < 1 || id > symbols.lastNode())) {
+                throw new LessonFileException(
+                        source,
+                        from.at(),
+                        "there is no broker "
+                                + id
+                                + "; the brokers are 1 to "
+                                + symbols.lastNode());
+            }
+        }
+        try {
+            sample();
+        } catch (FaultSyntaxException e) {
+            throw new LessonFileException(source, from.at(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// A fault of the same kind, on the same API and clients. Its brokers mean nothing.
+    public Fault sample() {
         StringBuilder words = new StringBuilder();
         int node = Fault.NODE_MAX;
         for (Part part : parts) {
             switch (part) {
                 case Part.Word(String word) -> words.append(word);
                 case Part.Client(String id) -> words.append(id);
-                case Part.Node(Expression.Constant(Value.Number(long id), Value.Type _)) -> {
-                    if (id < 1 || id > symbols.lastNode()) {
-                        throw new LessonFileException(
-                                source,
-                                from.at(),
-                                "there is no broker "
-                                        + id
-                                        + "; the brokers are 1 to "
-                                        + symbols.lastNode());
-                    }
-                    words.append(id);
-                }
+                case Part.Node(Expression.Constant(Value.Number(long id), Value.Type _)) ->
+                        words.append(id);
                 case Part.Node _ -> words.append(node--);
             }
         }
-        try {
-            Fault.parse(words.toString());
-        } catch (FaultSyntaxException e) {
-            throw new LessonFileException(source, from.at(), String.valueOf(e.getMessage()));
-        }
+        return Fault.parse(words.toString());
     }
 
     /// The ids of the clients in this fault.

@@ -6,7 +6,11 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.LogRange;
@@ -21,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// What the lesson view shows at a moment of a lesson, besides the cluster's state and the ledger.
@@ -30,6 +35,7 @@ import java.util.stream.Stream;
 /// @param turn what the student has to do; empty for nothing
 /// @param faults the actions of the student's turn
 /// @param received by consumer
+/// @param phrases the references of the step
 record LessonMoment(
         int chapter,
         int step,
@@ -40,7 +46,8 @@ record LessonMoment(
         List<String> faults,
         ViewDirective.Resolved aim,
         Map<String, List<ReceivedRecord>> received,
-        List<Log> logs) {
+        List<Log> logs,
+        List<Phrase> phrases) {
     private static final JsonMapper JSON =
             JsonMapper.builder()
                     .visibility(PropertyAccessor.GETTER, Visibility.NONE)
@@ -49,11 +56,44 @@ record LessonMoment(
                     .addMixIn(Subject.class, Typed.class)
                     .build();
 
+    LessonMoment {
+        // The file of a moment without references may lack the field.
+        phrases = Objects.requireNonNullElse(phrases, List.of());
+    }
+
     @JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
     private interface Typed {}
 
     /// The records that a replica had.
     record Log(TopicPartition id, int node, LogRange range) {}
+
+    /// A [Reference] with its things as they were known, in a form that JSON can keep.
+    record Phrase(
+            String before,
+            String phrase,
+            String after,
+            boolean isResult,
+            String address,
+            @Nullable Sign sign,
+            List<Subject> things,
+            @Nullable Range offsets) {
+        static Phrase of(Reference it) {
+            return new Phrase(
+                    it.before(),
+                    it.phrase(),
+                    it.after(),
+                    it.isResult(),
+                    it.address(),
+                    it.sign(),
+                    it.subjects(),
+                    it.offsets());
+        }
+
+        Reference reference() {
+            List<Target> targets = things.stream().<Target>map(Target.OfThing::new).toList();
+            return new Reference(before, phrase, after, isResult, address, sign, targets, offsets);
+        }
+    }
 
     static LessonMoment read(Path file) throws IOException {
         return JSON.readValue(file.toFile(), LessonMoment.class);

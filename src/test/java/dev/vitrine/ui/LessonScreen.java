@@ -65,6 +65,9 @@ final class LessonScreen {
         model.termsProperty().set(terms(lesson, moment));
         model.enterChapter(moment.chapter() - 1);
         model.stepProperty().set(moment.step());
+        model.references()
+                .allProperty()
+                .set(moment.phrases().stream().map(LessonMoment.Phrase::reference).toList());
         model.narrationProperty().set(moment.narration());
         model.questionProperty().set(moment.question());
         model.explanationProperty().set(moment.explanation());

@@ -1,7 +1,9 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question.OfBroker;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
@@ -20,10 +22,21 @@ abstract class StepAudience implements Audience {
     final Player player;
     private ViewDirective.Resolved aim = ViewDirective.Resolved.UNCHANGED;
     private String narration = "";
+    private List<Reference> references = List.of();
     private @Nullable ShownQuestion question;
 
     StepAudience(Player player) {
         this.player = player;
+    }
+
+    @Override
+    public void onStep(String number, Step step) {
+        references = List.of();
+    }
+
+    @Override
+    public void onReferences(List<Reference> all) {
+        references = all;
     }
 
     @Override
@@ -74,6 +87,7 @@ abstract class StepAudience implements Audience {
                 faults,
                 aim,
                 received,
-                logs);
+                logs,
+                references.stream().map(LessonMoment.Phrase::of).toList());
     }
 }

@@ -139,6 +139,7 @@ public final class LessonLayout {
                 List.of(
                         model.termsProperty(),
                         model.turnProperty(),
+                        model.phaseProperty(),
                         model.chapterProperty(),
                         model.stepProperty(),
                         model.references().allProperty(),
@@ -225,6 +226,7 @@ public final class LessonLayout {
     }
 
     private void freeze(boolean now) {
+        layout.setFrozen(now);
         if (now) {
             frozenAtMs = pulseMs;
         } else {
@@ -298,6 +300,7 @@ public final class LessonLayout {
                         holds,
                         model.references().allProperty().get(),
                         model.references().litProperty().get()));
+        layout.setNeeds(StepPosition.needsIn(model).orElse(null));
         stage.pointOut(pointedOut());
         lights.update();
     }

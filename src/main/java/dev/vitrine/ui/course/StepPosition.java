@@ -4,6 +4,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.stage.StepNeeds;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,21 @@ record StepPosition(int chapter, int step) {
                 .limit(1)
                 .flatMap(each -> each.steps().stream().skip(step - 1L))
                 .findFirst();
+    }
+
+    /// What the step that a model shows needs on the stage; empty if it has no references, or the
+    /// lesson is over.
+    static Optional<StepNeeds> needsIn(LessonModel model) {
+        Lesson lesson = model.lessonProperty().get();
+        if (lesson == null || model.phaseProperty().get() != LessonModel.Phase.RUNNING) {
+            return Optional.empty();
+        }
+        return shownIn(model)
+                .filter(step -> !step.guidance().references().isEmpty())
+                .map(_ ->
+                        StepNeeds.of(
+                                lesson.chapters().get(model.chapterProperty().get() - 1),
+                                model.stepProperty().get() - 1));
     }
 
     /// All steps before this one.

@@ -107,7 +107,8 @@ final class DrawingCanvas {
             g.clip();
         }
         g.setFill(palette.color(ground));
-        g.fillRect(0, look.scrollY(), look.width(), look.height());
+        // The last pixels of the canvas may lie partly outside the view.
+        g.fillRect(0, look.scrollY(), look.width() + 1, look.height() + 1);
         Painter painter = new Painter(g, palette, measure);
         painter.paint(drawing, area);
         if (look.focus() != null) {

@@ -32,6 +32,7 @@ final class BrokerCards {
     private static final double RADIUS = 12;
     private static final double SELECTED_EDGE = 2;
     private static final double FOOT_LINE = 14;
+    private static final double NOTE_AIR = 8;
 
     private final DrawingBuilder drawing;
     private final StageContent content;
@@ -222,7 +223,9 @@ final class BrokerCards {
             OverflowLine.draw(drawing, content, node, rest, card, padding(), y, ground);
             drawn++;
         }
-        if (drawn == 0) {
+        if (card.height() <= geometry.header().height()) {
+            noteInHeader(node, card, ground);
+        } else if (drawn == 0) {
             note(card, rows.rowCentre(card, 0), emptyText(node), mutedOn(ground), ground);
             drawn++;
         }
@@ -234,7 +237,24 @@ final class BrokerCards {
         foot(node, card, y, ground);
     }
 
+    /// For a card that is only its header.
+    private void noteInHeader(NodeView node, Box card, Ink ground) {
+        String text = emptyText(node);
+        TextStyle style = TextStyle.BODY;
+        double y = nameY(card);
+        double width = drawing.width(text, style) + 2 * NOTE_AIR;
+        new FreeRoom(drawing, card)
+                .rightOf(new Box(card.x(), y - style.height() / 2, width, style.height()))
+                .map(Box::x)
+                .ifPresent(x ->
+                        drawing.label(
+                                x + NOTE_AIR, y, text, style, mutedOn(ground), Tint.of(ground)));
+    }
+
     private String emptyText(NodeView node) {
+        if (content.leftOut().hasReplicaOn(node.id(), content.snapshot())) {
+            return say("only other topics");
+        }
         if (!node.broker()) {
             return say("controller only, no partitions");
         }

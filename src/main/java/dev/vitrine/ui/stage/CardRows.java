@@ -214,13 +214,15 @@ final class CardRows {
             Tint on,
             Signs signs) {
         ReplicaRole role = ReplicaRole.of(node, partition);
-        drawing.labelRight(
-                card.right() - measures.padding(),
-                y,
-                NumberFormats.grouped(log.logEndOffset()),
-                measures.number(),
-                role == ReplicaRole.GONE ? Ink.DEAD_TEXT : Ink.MUTED,
-                on);
+        if (measures.numberWidth() > 0) {
+            drawing.labelRight(
+                    card.right() - measures.padding(),
+                    y,
+                    NumberFormats.grouped(log.logEndOffset()),
+                    measures.number(),
+                    role == ReplicaRole.GONE ? Ink.DEAD_TEXT : Ink.MUTED,
+                    on);
+        }
         Box box =
                 new Box(
                         card.x() + measures.laneX(),

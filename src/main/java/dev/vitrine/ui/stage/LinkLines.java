@@ -198,7 +198,7 @@ final class LinkLines {
     }
 
     boolean hasNamedCells() {
-        return geometry.level() == ZoomLevel.RECORDS;
+        return geometry.level() == ZoomLevel.RECORDS || RowMeasures.hasNames(content, geometry);
     }
 
     /// The room between the producers and the brokers.

@@ -109,7 +109,7 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
         if (geometry.grows()) {
             double wide = widePitch(content, width);
             boolean keepsFreePlace =
-                    content.brokers().size() == 1 && wide >= Math.max(NAMES_FIT, pitch - GAP);
+                    !hasCopies(content) && wide >= Math.max(NAMES_FIT, pitch - GAP);
             pitch = keepsFreePlace ? wide : Math.max(pitch, wide);
             highest = StageGeometry.clamp(Math.floor(pitch * SLIMMEST), CELL_MAX, LARGE_MAX);
             if (title > 0 && room >= LARGE_TITLE_FROM) {
@@ -149,9 +149,13 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
                 .orElse(0);
     }
 
+    private static boolean hasCopies(StageContent content) {
+        return content.partitions().stream().anyMatch(each -> each.replicas().size() > 1);
+    }
+
     /// The pitch for a short log, with free places after it; 0 for a long log.
     private static double widePitch(StageContent content, double width) {
-        long needed = columns(content) + (content.brokers().size() > 1 ? FREE_FOR_WORDS : 1);
+        long needed = columns(content) + (hasCopies(content) ? FREE_FOR_WORDS : 1);
         return PLACES.stream()
                 .filter(places -> places >= needed)
                 .findFirst()

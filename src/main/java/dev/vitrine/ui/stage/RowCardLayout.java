@@ -9,6 +9,7 @@ import dev.vitrine.ui.stage.StageGeometry.Load;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Places cards with a row for each replica, in the fewest columns that give comfortable rows.
 ///
@@ -36,10 +37,6 @@ record RowCardLayout(
         static final Air LOW = new Air(34, 12);
 
         static final Air USUAL = new Air(42, 22);
-        static final Air WIDE = new Air(42, 28);
-
-        /// For a single card.
-        static final Air ALONE = new Air(52, 0);
     }
 
     /// The height of rows with one or two partitions: the first lessons, readable from the back of
@@ -61,19 +58,21 @@ record RowCardLayout(
             new RowCardLayout(18, 16, 14, 5, CARD_WIDTH_MIN, false, ROWS_MIN, Air.USUAL);
     private static final double RECORDS_WIDTH_MIN = 320;
     private static final int ROOMY_ROWS_MAX = 2;
-    private static final double GAP_MAX = 56;
+    static final double GAP_MAX = 56;
     private static final double SECOND_LINE = 20;
 
     static Cards of(ZoomLevel level, Box brokers, Load load) {
         if (level == ZoomLevel.LANES) {
-            return LANES.cards(brokers, load);
+            Cards cards = LANES.cards(brokers, load);
+            return load.grows() && cards.pitch() < PITCH_ROOMY
+                    ? CardColumn.ofLanes(brokers, load).orElse(cards)
+                    : cards;
         }
         if (level == ZoomLevel.RECORDS) {
-            if (load.grows()) {
-                Cards large = large(load).cards(brokers, load);
-                if (isWithin(brokers, large) && large.fitting() >= load.rows()) {
-                    return large;
-                }
+            Optional<Cards> column =
+                    load.grows() ? CardColumn.ofRecords(brokers, load) : Optional.empty();
+            if (column.isPresent()) {
+                return column.get();
             }
             Cards cards = records(load, Air.USUAL).cards(brokers, load);
             if (isWithin(brokers, cards)) {
@@ -97,18 +96,6 @@ record RowCardLayout(
         double min = load.aroundCells() + RecordMeasures.CELL_MIN;
         double max = load.aroundCells() + load.optional() + RecordMeasures.CELL_MAX;
         return new RowCardLayout(max, min, min, 3, RECORDS_WIDTH_MIN, false, RECORD_ROWS_MIN, air);
-    }
-
-    /// One column of cards whose cells are higher than [RecordMeasures#CELL_MAX].
-    private static RowCardLayout large(Load load) {
-        double min = load.aroundCells() + RecordMeasures.CELL_MAX;
-        double max =
-                load.aroundCells()
-                        + load.optional()
-                        + RecordMeasures.LARGE_MAX
-                        + RecordMeasures.AIR_MAX;
-        Air air = load.brokers() == 1 && load.rows() <= ROOMY_ROWS_MAX ? Air.ALONE : Air.WIDE;
-        return new RowCardLayout(max, min, min, 1, RECORDS_WIDTH_MIN, false, RECORD_ROWS_MIN, air);
     }
 
     private static boolean isWithin(Box brokers, Cards cards) {

@@ -14,7 +14,7 @@ import dev.vitrine.ui.log.OffsetWindow;
 /// The measures of a row on a broker's card, the same on all of them.
 ///
 /// @param laneX where cells begin, from the card's left edge
-/// @param numberWidth room for a log end at the right
+/// @param numberWidth room for a log end at the right; 0 for none
 record RowMeasures(
         double padding,
         TextStyle label,
@@ -31,7 +31,7 @@ record RowMeasures(
     private static final double PADDING_TIGHT = 11;
     private static final double NUMBER_GAP = 8;
     private static final double WORD_PADDING = 7;
-    private static final double ROOMY_PITCH = 22;
+    static final double ROOMY_PITCH = 22;
     private static final double LABEL_SHARE_MAX = 0.36;
     private static final double LABEL_WIDTH_MIN = 54;
     private static final long NUMBER_ROOM = 10_000;
@@ -40,10 +40,27 @@ record RowMeasures(
     /// The number of offsets that a bar covers.
     static final int BAR_RECORDS = 60;
 
+    /// Narrower cards have no room for named cells beside the name and the role.
+    private static final double NAMES_FROM_WIDTH = 400;
+
+    private static final double NAMED_PITCH_MIN = 32;
+    private static final double NAMED_PITCH_MAX = 56;
+    private static final int NAMED_PLACES = 9;
+    private static final double NAMED_HEIGHT_SHARE = 0.76;
+
+    /// Whether the cells at [ZoomLevel#LANES] have names. A step with references needs them also
+    /// where the stage is too low for [ZoomLevel#RECORDS]. They have no offsets then.
+    static boolean hasNames(StageContent content, StageGeometry geometry) {
+        return content.hasNeeds()
+                && geometry.level() == ZoomLevel.LANES
+                && geometry.pitch() >= ROOMY_PITCH
+                && geometry.cards().getFirst().width() >= NAMES_FROM_WIDTH;
+    }
+
     static RowMeasures of(TextMeasure measure, StageContent content, StageGeometry geometry) {
         boolean roomy = geometry.pitch() >= ROOMY_PITCH;
         TextStyle style =
-                geometry.pitch() >= RowCardLayout.PITCH_ROOMY
+                geometry.pitch() >= RowCardLayout.PITCH_ROOMY && !hasNames(content, geometry)
                         ? TextStyle.MONO_LARGE
                         : TextStyle.MONO;
         double cardWidth = geometry.cards().getFirst().width();
@@ -73,6 +90,15 @@ record RowMeasures(
                 Math.round(
                         geometry.pitch()
                                 * (geometry.pitch() >= RowCardLayout.PITCH_ROOMY ? 0.46 : 0.54));
+        double laneX = chipX + chipWidth + gap;
+        if (hasNames(content, geometry)) {
+            double lane = cardWidth - laneX - padding - NUMBER_GAP - OffsetWindow.AIR;
+            number = 0;
+            cellPitch =
+                    StageGeometry.clamp(
+                            Math.floor(lane / NAMED_PLACES), NAMED_PITCH_MIN, NAMED_PITCH_MAX);
+            cellHeight = Math.round(Math.min(cellPitch, geometry.pitch() * NAMED_HEIGHT_SHARE));
+        }
         return new RowMeasures(
                 padding,
                 style,
@@ -81,7 +107,7 @@ record RowMeasures(
                 chipX,
                 chipWidth,
                 chipHeight,
-                chipX + chipWidth + gap,
+                laneX,
                 number,
                 cellPitch,
                 cellHeight);

@@ -48,7 +48,7 @@ record StageClient(
     /// produces or shares its client id with another.
     static List<StageClient> right(StageContent content) {
         List<StageClient> clients = new ArrayList<>();
-        for (ClientView view : content.snapshot().clients()) {
+        for (ClientView view : content.clients()) {
             if (view.consumes() && !view.produces()) {
                 clients.add(consumer(view, content));
             }

@@ -11,6 +11,8 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.ui.stage.RecordFlow.Way;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -40,11 +42,26 @@ final class StageContent {
     private final List<ClientView> left = new ArrayList<>();
     private final List<ClientView> right = new ArrayList<>();
     private final ReadingGroups readingGroups;
+    private final boolean hasNeeds;
+    private final LeftOut leftOut;
     private ReaderRoom readerRoom = ReaderRoom.TIGHT;
     private boolean isStill = true;
 
-    /// @param ways the records that are on their way in a lesson
+    /// With everything that the snapshot has.
     StageContent(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
+        this(snapshot, nowMs, options, null, ways);
+    }
+
+    /// @param needs of the step of a lesson; null to show everything
+    /// @param ways the records that are on their way in a lesson
+    StageContent(
+            Snapshot snapshot,
+            long nowMs,
+            StageOptions options,
+            @Nullable StepNeeds needs,
+            List<Way> ways) {
+        this.hasNeeds = needs != null;
+        this.leftOut = needs == null ? LeftOut.NOTHING : LeftOut.of(needs, options, snapshot);
         this.ways = ways;
         this.snapshot = snapshot;
         this.nowMs = nowMs;
@@ -61,10 +78,13 @@ final class StageContent {
         List<TopicView> ordered = new ArrayList<>(snapshot.topics());
         ordered.sort(Comparator.comparingInt(TopicView::ordinal));
         for (TopicView topic : ordered) {
+            ordinals.put(topic.name(), topic.ordinal());
+            if (leftOut.topics().contains(topic.name())) {
+                continue;
+            }
             if (!topic.internal()) {
                 topics.add(topic);
             }
-            ordinals.put(topic.name(), topic.ordinal());
             if (topic.internal() && !options.explains(Term.INTERNAL_TOPIC)) {
                 continue;
             }
@@ -78,7 +98,7 @@ final class StageContent {
                 }
             }
         }
-        for (ClientView client : snapshot.clients()) {
+        for (ClientView client : clients()) {
             if (!client.consumes() || client.produces()) {
                 left.add(client);
             } else if (!isMember(client)) {
@@ -107,6 +127,22 @@ final class StageContent {
 
     Snapshot snapshot() {
         return snapshot;
+    }
+
+    /// Whether it is a step of a lesson that has references.
+    boolean hasNeeds() {
+        return hasNeeds;
+    }
+
+    LeftOut leftOut() {
+        return leftOut;
+    }
+
+    /// Those that have not left the stage.
+    List<ClientView> clients() {
+        return snapshot.clients().stream()
+                .filter(client -> !leftOut.clients().contains(client.name()))
+                .toList();
     }
 
     /// The first record that is on its way to a consumer; otherwise `next`.
@@ -178,10 +214,6 @@ final class StageContent {
 
     List<PartitionView> internalOn(int node) {
         return internal.getOrDefault(node, List.of());
-    }
-
-    int rowsMax() {
-        return rows.values().stream().mapToInt(List::size).max().orElse(0);
     }
 
     boolean hasInternal() {

@@ -82,6 +82,9 @@ record StageDrawing(
         if (content.options().isLesson()) {
             // The lesson explains the signs.
             TurnButtons.draw(above, content, geometry.legend());
+            if (!TurnButtons.areDrawn(content)) {
+                content.leftOut().draw(above, geometry.legend());
+            }
         } else if (geometry.level() == ZoomLevel.MATRIX) {
             legend.ofGlyphs(content.topics());
         } else {
@@ -98,6 +101,20 @@ record StageDrawing(
                         brokers.names(),
                         geometry)
                 .at(input, ways, measure);
+    }
+
+    /// The same with other wires and cards. [#at] then makes its complete drawing.
+    StageDrawing with(Drawing wires, Drawing cards) {
+        return new StageDrawing(
+                drawing,
+                wires,
+                cards,
+                dots,
+                recordDots,
+                heldFrames,
+                replicaShapes,
+                names,
+                geometry);
     }
 
     /// The same drawing with what moves at its place at another moment.

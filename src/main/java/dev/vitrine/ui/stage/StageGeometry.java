@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.ui.draw.Box;
 
+import java.util.Collections;
 import java.util.List;
 
 /// The places of the columns and the brokers' cards. They depend on the size of the stage and the
@@ -56,15 +57,13 @@ record StageGeometry(
 
     /// How much there is to place.
     ///
-    /// @param brokers cards
-    /// @param rows partitions on the fullest card
+    /// @param rowsOnCards the number of partitions on each card
     /// @param withFoot whether cards have a last row for internal topics
     /// @param aroundCells the height of a row without its cells at [ZoomLevel#RECORDS]
     /// @param optional what such a row takes in addition, where there is room
     /// @param grows whether cells get larger where there is room
     record Load(
-            int brokers,
-            int rows,
+            List<Integer> rowsOnCards,
             boolean withFoot,
             double aroundCells,
             double optional,
@@ -72,12 +71,25 @@ record StageGeometry(
             boolean grows) {
         /// With both side columns, and with small cells.
         Load(int brokers, int rows, boolean withFoot, double aroundCells) {
-            this(brokers, rows, withFoot, aroundCells, 0, Sides.BOTH, false);
+            this(Collections.nCopies(brokers, rows), withFoot, aroundCells, 0, Sides.BOTH, false);
         }
 
         Load {
-            brokers = Math.max(1, brokers);
-            rows = Math.max(1, rows);
+            if (rowsOnCards.isEmpty()) {
+                rowsOnCards = List.of(1);
+            } else if (withFoot || Collections.max(rowsOnCards) == 0) {
+                rowsOnCards = rowsOnCards.stream().map(rows -> Math.max(1, rows)).toList();
+            }
+        }
+
+        /// The number of cards.
+        int brokers() {
+            return rowsOnCards.size();
+        }
+
+        /// The number of partitions on the fullest card.
+        int rows() {
+            return Collections.max(rowsOnCards);
         }
     }
 

@@ -31,8 +31,13 @@ public final class StageLayout implements DrawingSource {
     /// requests is much cheaper.
     private static final long READ_MS = 40;
 
+    /// With clients on both sides, a wider gap for lanes would make the cells too narrow.
+    private static final double LANE_BETWEEN_COLUMNS = 150;
+
     private final RecordFlow flow = new RecordFlow();
+    private final StageMotion motion = new StageMotion();
     private StageOptions options = StageOptions.EXPLORE;
+    private @Nullable StepNeeds needs;
     private ReceivedRecords received = ReceivedRecords.NONE;
     private RecordContents contents = RecordContents.NONE;
     private long drawnContents;
@@ -41,13 +46,11 @@ public final class StageLayout implements DrawingSource {
     private @Nullable ZoomLevel chosen;
     private Runnable onZoom = () -> {};
     private ZoomLevel shown = ZoomLevel.LANES;
-    private boolean hasShown;
-    private @Nullable ZoomTransition transition;
     private @Nullable DrawingKey seen;
     private @Nullable DrawingKey glance;
     private Drawing drawn = Drawing.EMPTY;
 
-    /// The newest complete drawing; null during a zoom transition.
+    /// The newest complete drawing; null for an empty stage.
     private @Nullable StageDrawing rested;
 
     /// The pulse's time of the newest drawing.
@@ -117,6 +120,20 @@ public final class StageLayout implements DrawingSource {
         forget();
     }
 
+    /// The caller redraws the stage.
+    ///
+    /// @param needs of the step of a lesson; null to show everything
+    public void setNeeds(@Nullable StepNeeds needs) {
+        this.needs = needs;
+        forget();
+    }
+
+    /// @param isFrozen whether the pulse's time stands still. A movement would never end then, so a
+    ///   new layout is shown at once
+    public void setFrozen(boolean isFrozen) {
+        motion.setOff(isFrozen);
+    }
+
     /// @param received what the consumers of a lesson received
     public void setReceived(ReceivedRecords received) {
         this.received = received;
@@ -171,7 +188,7 @@ public final class StageLayout implements DrawingSource {
             return drawNow(input, measure);
         }
         Snapshot delayed = flow.at(input.snapshot(), frameMs);
-        if (shown == ZoomLevel.RECORDS) {
+        if (shown == ZoomLevel.RECORDS || (shown == ZoomLevel.LANES && needs != null)) {
             RecordDots.want(contents, input.snapshot(), flow.ways());
         }
         return drawNow(input.with(delayed), measure);
@@ -184,14 +201,14 @@ public final class StageLayout implements DrawingSource {
         }
         DrawingKey now = DrawingKey.of(input, chosen);
         StageDrawing lately = rested;
-        if (transition == null && isStillSo(now, input)) {
-            if (isPulsing() && lately != null) {
-                drawn = lately.at(input, flow.ways(), measure).drawing();
-            }
+        boolean isStillSo = isStillSo(now, input);
+        if (isStillSo && !isPulsing() && !motion.isMoving()) {
             return drawn;
         }
-        if (transition == null && lately != null && isReadable(now, input)) {
-            drawn = lately.at(input, flow.ways(), measure).drawing();
+        if (lately != null && (isStillSo || isReadable(now, input))) {
+            drawn =
+                    motion.show(
+                            lately.at(input, flow.ways(), measure), input, flow.ways(), measure);
             return drawn;
         }
         drawnContents = contents.version();
@@ -226,10 +243,10 @@ public final class StageLayout implements DrawingSource {
 
     private Drawing drawn(DrawingInput input, TextMeasure measure) {
         StageContent content =
-                new StageContent(input.snapshot(), input.nowMs(), options, flow.ways());
+                new StageContent(input.snapshot(), input.nowMs(), options, needs, flow.ways());
         content.setStill(input.isStill());
         if (content.brokers().isEmpty()) {
-            hasShown = false;
+            motion.clear();
             rested = null;
             return empty(input, measure);
         }
@@ -242,26 +259,24 @@ public final class StageLayout implements DrawingSource {
                         ? nearest(input, content, load, measure)
                         : StageGeometry.of(chosen, input.width(), input.height(), load);
         geometry = withRoomForLanes(geometry, input, content, measure);
-        ZoomTransition under = travelTo(geometry.level(), input);
+        if (geometry.level() != shown) {
+            shown = geometry.level();
+            onZoom.run();
+        }
         StageDrawing there =
                 StageDrawing.of(input, content, contents, geometry, received, flow.ways(), measure);
-        rested = under == null ? there : null;
-        if (under == null) {
-            return there.drawing();
-        }
-        StageGeometry before = StageGeometry.of(under.from(), input.width(), input.height(), load);
-        StageDrawing here =
-                StageDrawing.of(input, content, contents, before, received, flow.ways(), measure);
-        return under.between(here, there, input.frameMs());
+        rested = there;
+        motion.take(there, input);
+        return motion.show(there, input, flow.ways(), measure);
     }
 
-    /// Widens the gap at the left of the brokers while it has lanes, as far as the logs allow.
+    /// Widens the gap at the left of the brokers for lanes, as far as the logs allow.
     private StageGeometry withRoomForLanes(
             StageGeometry usual, DrawingInput input, StageContent content, TextMeasure measure) {
-        if (usual.hasTrunks() || Exchange.of(content).isEmpty()) {
+        if (usual.hasTrunks()) {
             return usual;
         }
-        for (double gap : ExchangeLanes.gaps(input.width())) {
+        for (double gap : laneGaps(content, input.width())) {
             StageGeometry wider =
                     StageGeometry.of(
                             usual.level(), input.width(), input.height(), load(content), gap);
@@ -274,9 +289,26 @@ public final class StageLayout implements DrawingSource {
         return usual;
     }
 
+    /// The best first. A step with needs keeps one gap for its whole chapter, so that no card moves
+    /// when a lane comes or goes.
+    private List<Double> laneGaps(StageContent content, double width) {
+        List<Double> gaps = ExchangeLanes.gaps(width);
+        if (needs == null) {
+            return Exchange.of(content).isEmpty() ? List.of() : gaps;
+        }
+        StageGeometry.Sides sides = sides(content);
+        if (!sides.hasLeft()) {
+            return List.of();
+        } else if (!needs.hasLanes()) {
+            return List.of(gaps.getLast());
+        }
+        double most = sides.hasRight() ? LANE_BETWEEN_COLUMNS : gaps.getFirst();
+        return gaps.stream().map(gap -> Math.min(gap, most)).toList();
+    }
+
     @Override
     public boolean isMoving() {
-        return transition != null
+        return motion.isMoving()
                 || isPulsing()
                 || isWaiting
                 || (options.isLesson() && flow.isMoving(frameMs));
@@ -290,24 +322,6 @@ public final class StageLayout implements DrawingSource {
     /// Whether controls of the student's turn pulse.
     private boolean isPulsing() {
         return !options.turn().isEmpty();
-    }
-
-    /// @return the transition to this level that is running, if any
-    private @Nullable ZoomTransition travelTo(ZoomLevel level, DrawingInput input) {
-        ZoomTransition under = transition;
-        if (hasShown && level != shown) {
-            under = new ZoomTransition(shown, input.frameMs());
-        }
-        if (under != null && (input.isStill() || under.isOver(input.frameMs()))) {
-            under = null;
-        }
-        hasShown = true;
-        transition = under;
-        if (level != shown) {
-            shown = level;
-            onZoom.run();
-        }
-        return under;
     }
 
     /// The closest level at which everything fits; the matrix if it fits at none. Only lessons take
@@ -341,7 +355,8 @@ public final class StageLayout implements DrawingSource {
     /// Whether a lesson's stage of this size shows the texts of the records.
     public boolean showsRecords(
             Snapshot snapshot, double width, double height, TextMeasure measure) {
-        StageContent content = new StageContent(snapshot, snapshot.atMs(), options, List.of());
+        StageContent content =
+                new StageContent(snapshot, snapshot.atMs(), options, needs, List.of());
         StageGeometry records = StageGeometry.of(ZoomLevel.RECORDS, width, height, load(content));
         return hasRoomForRecords(records, height, content, measure);
     }
@@ -349,8 +364,7 @@ public final class StageLayout implements DrawingSource {
     private StageGeometry.Load load(StageContent content) {
         boolean grows = content.options().isLesson() && !isCompact;
         return new StageGeometry.Load(
-                content.brokers().size(),
-                content.rowsMax(),
+                content.brokers().stream().map(node -> content.rowsOn(node.id()).size()).toList(),
                 content.hasInternal(),
                 RecordMeasures.around(content),
                 RecordMeasures.caption(content),

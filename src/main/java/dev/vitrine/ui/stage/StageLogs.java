@@ -55,9 +55,21 @@ record StageLogs(
     /// @param pitch from one cell to the next
     /// @param on the background
     /// @param segments the top and the bottom of the segments' boxes; null for none
-    record Room(Box box, double pitch, int columns, Tint on, @Nullable Box segments) {
+    /// @param hasLinesBelow whether offsets and epochs have room below named cells
+    record Room(
+            Box box,
+            double pitch,
+            int columns,
+            Tint on,
+            @Nullable Box segments,
+            boolean hasLinesBelow) {
+        Room(Box box, double pitch, int columns, Tint on, @Nullable Box segments) {
+            this(box, pitch, columns, on, segments, true);
+        }
+
+        /// For a row of one line.
         Room(Box box, double pitch, int columns, Tint on) {
-            this(box, pitch, columns, on, null);
+            this(box, pitch, columns, on, null, false);
         }
     }
 
@@ -98,7 +110,9 @@ record StageLogs(
         if (isNamed) {
             new DeletedPlaces(row, track).draw(reasonForDeletion(partition));
             new OutOfDateWords(row, track).draw();
-            labelNamedCells(labels, room.box);
+            if (room.hasLinesBelow) {
+                labelNamedCells(labels, room.box);
+            }
             new StageLogElements(drawn).add();
         } else {
             labelSmallCells(labels);

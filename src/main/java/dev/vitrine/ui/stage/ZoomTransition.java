@@ -2,7 +2,6 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.theme.Tint;
 
@@ -22,9 +21,7 @@ import java.util.Set;
 /// A replica that is on both levels is one shape during the whole transition, and keeps its
 /// element. So do a broker's name and its status light. Other texts of the two levels never
 /// overlap.
-///
-/// @param beganMs in the pulse's time
-record ZoomTransition(ZoomLevel from, long beganMs) {
+final class ZoomTransition {
     /// How long it takes.
     static final long LENGTH_MS = 600;
 
@@ -33,14 +30,13 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
 
     private static final double RADIUS = 12;
 
-    boolean isOver(long frameMs) {
-        return frameMs - beganMs >= LENGTH_MS || frameMs < beganMs;
-    }
+    private ZoomTransition() {}
 
     /// The drawing during the transition.
-    Drawing between(StageDrawing here, StageDrawing there, long frameMs) {
-        double way = Math.clamp((double) (frameMs - beganMs) / LENGTH_MS, 0, 1);
-        double moved = eased(Math.clamp((way - FADING) / (1 - 2 * FADING), 0, 1));
+    ///
+    /// @param way the share of the time, 0 to 1
+    static Drawing between(StageDrawing here, StageDrawing there, double way) {
+        double moved = StageMotion.eased((way - FADING) / (1 - 2 * FADING));
         List<Shape> shapes = new ArrayList<>();
         Set<Shape> ofHere = new HashSet<>(here.drawing().shapes());
         Set<Shape> ofThere = new HashSet<>(there.drawing().shapes());
@@ -53,12 +49,7 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
                 there.drawing().width(),
                 there.drawing().height(),
                 List.copyOf(shapes),
-                elements(here.drawing(), there.drawing(), moved));
-    }
-
-    /// Slow at both ends.
-    private static double eased(double share) {
-        return share * share * (3 - 2 * share);
+                MovingShapes.elements(here.drawing(), there.drawing(), moved));
     }
 
     private static void addTranslucent(double opacity, List<Shape> translucent, List<Shape> into) {
@@ -75,7 +66,8 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
             double moved,
             List<Shape> into) {
         Map<Box, Box> homes = new HashMap<>();
-        for (int i = 0; i < there.geometry().cards().size(); i++) {
+        int cards = Math.min(here.geometry().cards().size(), there.geometry().cards().size());
+        for (int i = 0; i < cards; i++) {
             homes.put(there.geometry().cards().get(i), here.geometry().cards().get(i));
         }
         for (Shape shape : there.drawing().shapes()) {
@@ -98,7 +90,7 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
     /// Names that are in different places on the two levels.
     private static void names(
             StageDrawing here, StageDrawing there, double moved, List<Shape> into) {
-        for (int i = 0; i < there.names().size(); i++) {
+        for (int i = 0; i < Math.min(here.names().size(), there.names().size()); i++) {
             CardHeader.Name was = here.names().get(i);
             CardHeader.Name is = there.names().get(i);
             if (!was.equals(is)) {
@@ -142,18 +134,5 @@ record ZoomTransition(ZoomLevel from, long beganMs) {
 
     private static Shape cell(ReplicaShape replicaShape, Box box, Tint tint) {
         return new Shape.Cells(box, box.width(), 1, replicaShape.look(), tint, replicaShape.on());
-    }
-
-    private static List<DrawnElement> elements(Drawing here, Drawing there, double moved) {
-        Map<String, DrawnElement> before = new HashMap<>();
-        here.elements().forEach(element -> before.put(element.id(), element));
-        return there.elements().stream()
-                .map(element -> {
-                    DrawnElement was = before.get(element.id());
-                    return was == null
-                            ? element
-                            : element.at(was.bounds().towards(element.bounds(), moved));
-                })
-                .toList();
     }
 }

@@ -3,9 +3,10 @@
 ///
 /// Start with [StageLayout]: it draws a snapshot and decides what can be reused. Then read
 ///
-/// 1. `StageContent`: what is on the stage, and in which order
-/// 2. `ZoomLevel`, `StageGeometry`: the detail, and where columns and cards are; `RowCardLayout`
-///    and `GlyphCardLayout` place the brokers' cards
+/// 1. `StageContent`: what is on the stage, and in which order; `StepNeeds` and `LeftOut`: what
+///    leaves it in a step of a lesson
+/// 2. `ZoomLevel`, `StageGeometry`: the detail, and where columns and cards are; `CardColumn`,
+///    `RowCardLayout` and `GlyphCardLayout` place the brokers' cards
 /// 3. `StageDrawing`: the layers of a drawing, from the wires up to the rings of a lesson
 /// 4. `BrokerCards`: a broker's card, with `CardHeader`, `NodeBadges` and `OverflowLine`
 /// 5. `CardRows`: a card's rows, with `RowMeasures` and `RoleChip`; `RecordRows`: rows with named
@@ -30,5 +31,6 @@
 /// 9. `Legend`, `Tooltips`: what everything means, in words
 /// 10. `Highlight`, `Rings`, `Dimming`: what the user selected, and what a lesson points at;
 ///     `Pulsing`, `TurnButtons`: what the student is to do
-/// 11. `DrawingKey`, `ReplicaShape`, `ZoomTransition`: reuse of drawings, and animated zoom
+/// 11. `DrawingKey`: reuse of drawings; `StageMotion`: the movement to a new layout, with
+///     `MovingShapes`, or `ZoomTransition` and `ReplicaShape`
 package dev.vitrine.ui.stage;

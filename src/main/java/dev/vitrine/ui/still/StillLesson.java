@@ -216,7 +216,13 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     public void onStepDone(String number, Step done, Snapshot snapshot) {
         super.onStepDone(number, done, snapshot);
         look(done.guidance());
-        take(number, Prompt.CONTINUE);
+        boolean acts = !done.actions().isEmpty() || !done.waits().isEmpty();
+        play.show(() -> {
+            model.promptProperty().set(Prompt.CONTINUE);
+            model.review().replayableProperty().set(acts);
+        });
+        take(number);
+        play.show(() -> model.review().replayableProperty().set(false));
     }
 
     @Override

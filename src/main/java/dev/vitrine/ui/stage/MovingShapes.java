@@ -1,0 +1,222 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.DrawnElement.Role;
+import dev.vitrine.ui.draw.Shape;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// The drawings between two layouts of one zoom level. A shape that both have moves to its new
+/// place. The others fade: first the old ones out, and at the end the new ones in.
+///
+/// Shapes have no ids. Two are the same if they look alike and lie in the same card, row or cell.
+final class MovingShapes {
+    /// The share of the time after which all shapes have arrived.
+    static final double ARRIVED = 0.75;
+
+    private static final double FADED_OUT = 0.25;
+    private static final double FADES_IN = 0.6;
+
+    /// How far a shape may reach out of its card, row or cell.
+    private static final double REACH = 5;
+
+    /// A smaller change of place is not worth a movement.
+    private static final double STEP_MIN = 3;
+
+    private static final Set<Role> CARDS =
+            EnumSet.of(Role.BROKER, Role.REPLICA, Role.CLIENT, Role.GROUP, Role.MEMBER);
+
+    /// @param owner the id of the element that the shape lies in; empty for none
+    private record Key(String owner, Class<?> type, List<@Nullable Object> look) {}
+
+    private MovingShapes() {}
+
+    /// Whether a card or a row has moved or left, or cells have another size. Cells that scroll and
+    /// cards of clients that grow are no new layout.
+    static boolean differ(Drawing here, Drawing there) {
+        Map<String, Box> now = boxes(there);
+        for (DrawnElement was : here.elements()) {
+            Box from = was.bounds();
+            Box to = now.get(was.id());
+            boolean isCard = CARDS.contains(was.role());
+            if (to == null) {
+                if (isCard) {
+                    return true;
+                }
+            } else if (isCard && (isFar(from.x(), to.x()) || isFar(from.y(), to.y()))) {
+                return true;
+            } else if ((was.role() == Role.RECORD || was.role() == Role.BROKER)
+                    && (isFar(from.width(), to.width()) || isFar(from.height(), to.height()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isFar(double from, double to) {
+        return Math.abs(to - from) >= STEP_MIN;
+    }
+
+    /// @param way the share of the time, 0 to 1
+    static Drawing between(Drawing here, Drawing there, double way) {
+        double moved = StageMotion.eased(way / ARRIVED);
+        Map<Key, Deque<Shape>> before = new LinkedHashMap<>();
+        List<DrawnElement> oldOwners = owners(here);
+        for (Shape shape : here.shapes()) {
+            before.computeIfAbsent(key(shape, oldOwners), _ -> new ArrayDeque<>()).add(shape);
+        }
+        List<Shape> shapes = new ArrayList<>();
+        List<DrawnElement> owners = owners(there);
+        for (Shape shape : there.shapes()) {
+            Deque<Shape> alike = before.get(key(shape, owners));
+            Shape was = alike == null ? null : alike.poll();
+            if (was != null) {
+                shapes.add(towards(was, shape, moved));
+            } else if (way > FADES_IN) {
+                shapes.add(
+                        new Shape.Translucent((way - FADES_IN) / (1 - FADES_IN), List.of(shape)));
+            }
+        }
+        if (way < FADED_OUT) {
+            List<Shape> left = before.values().stream().flatMap(Deque::stream).toList();
+            here.shapes().stream()
+                    .filter(left::contains)
+                    .map(shape -> new Shape.Translucent(1 - way / FADED_OUT, List.of(shape)))
+                    .forEach(shapes::add);
+        }
+        return new Drawing(
+                there.width(), there.height(), List.copyOf(shapes), elements(here, there, moved));
+    }
+
+    /// The elements of the new drawing, on their way from their old places.
+    static List<DrawnElement> elements(Drawing here, Drawing there, double moved) {
+        Map<String, Box> before = boxes(here);
+        return there.elements().stream()
+                .map(element -> {
+                    Box was = before.get(element.id());
+                    return was == null ? element : element.at(was.towards(element.bounds(), moved));
+                })
+                .toList();
+    }
+
+    private static Map<String, Box> boxes(Drawing drawing) {
+        Map<String, Box> boxes = new HashMap<>();
+        drawing.elements().forEach(element -> boxes.put(element.id(), element.bounds()));
+        return boxes;
+    }
+
+    /// The smallest first.
+    private static List<DrawnElement> owners(Drawing drawing) {
+        return drawing.elements().stream()
+                .filter(each -> CARDS.contains(each.role()) || each.role() == Role.RECORD)
+                .sorted(Comparator.comparingDouble(each -> each.bounds().area()))
+                .toList();
+    }
+
+    private static Key key(Shape shape, List<DrawnElement> owners) {
+        Box box = shape instanceof Shape.Label label ? label.box() : shape.bounds();
+        DrawnElement owner =
+                owners.stream()
+                        .filter(each -> each.bounds().inset(-REACH).contains(box))
+                        .findFirst()
+                        .orElse(null);
+        List<@Nullable Object> look =
+                switch (shape) {
+                    // A card stays the same card when it changes its colour.
+                    case Shape.Plate it when owner != null && it.box().equals(owner.bounds()) ->
+                            look();
+                    case Shape.Plate it -> look(it.fill(), it.edge(), it.dash());
+                    case Shape.Label it -> look(it.text());
+                    case Shape.Cells it -> look(it.look(), it.count());
+                    case Shape.Line it -> look(it.tint());
+                    case Shape.Path it -> look(it.tint(), it.xs().size());
+                    case Shape.Wire it -> look(it.tint(), it.horizontal() == null);
+                    case Shape.Dot _ -> look();
+                    case Shape.Icon it -> look(it.glyph());
+                    default -> look(shape);
+                };
+        return new Key(owner == null ? "" : owner.id(), shape.getClass(), look);
+    }
+
+    private static List<@Nullable Object> look(@Nullable Object... parts) {
+        return Arrays.asList(parts);
+    }
+
+    /// The new shape, at a share of the way from the place of the old one.
+    private static Shape towards(Shape was, Shape is, double share) {
+        return switch (is) {
+            case Shape.Plate to when was instanceof Shape.Plate from ->
+                    new Shape.Plate(
+                            from.box().towards(to.box(), share),
+                            to.radius(),
+                            to.fill(),
+                            to.edge(),
+                            to.edgeWidth(),
+                            to.dash());
+            case Shape.Label to when was instanceof Shape.Label from ->
+                    to.at(from.box().towards(to.box(), share));
+            case Shape.Cells to when was instanceof Shape.Cells from ->
+                    new Shape.Cells(
+                            from.first().towards(to.first(), share),
+                            at(from.pitch(), to.pitch(), share),
+                            to.count(),
+                            to.look(),
+                            to.tint(),
+                            to.on());
+            case Shape.Line to when was instanceof Shape.Line from ->
+                    new Shape.Line(
+                            at(from.x1(), to.x1(), share),
+                            at(from.y1(), to.y1(), share),
+                            at(from.x2(), to.x2(), share),
+                            at(from.y2(), to.y2(), share),
+                            to.width(),
+                            to.tint());
+            case Shape.Path to when was instanceof Shape.Path from ->
+                    new Shape.Path(
+                            at(from.xs(), to.xs(), share),
+                            at(from.ys(), to.ys(), share),
+                            to.width(),
+                            to.tint(),
+                            to.dash());
+            case Shape.Wire to when was instanceof Shape.Wire from ->
+                    new Shape.Wire(
+                            at(from.x1(), to.x1(), share),
+                            at(from.y1(), to.y1(), share),
+                            at(from.x2(), to.x2(), share),
+                            at(from.y2(), to.y2(), share),
+                            to.width(),
+                            to.tint(),
+                            to.dash(),
+                            to.horizontal());
+            case Shape.Dot to when was instanceof Shape.Dot from -> from.towards(to, share);
+            case Shape.Icon to when was instanceof Shape.Icon from ->
+                    new Shape.Icon(to.glyph(), from.box().towards(to.box(), share), to.tint());
+            default -> is;
+        };
+    }
+
+    private static double at(double from, double to, double share) {
+        return from + (to - from) * share;
+    }
+
+    private static List<Double> at(List<Double> from, List<Double> to, double share) {
+        return IntStream.range(0, to.size())
+                .mapToObj(i -> at(from.get(i), to.get(i), share))
+                .toList();
+    }
+}

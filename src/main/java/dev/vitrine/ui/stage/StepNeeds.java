@@ -1,0 +1,160 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.fault.Route;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.Administrator.Owner;
+
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a step with references needs on the stage: the things that it names or acts on. It comes
+/// from the lesson file and not from the cluster, so it stays the same during the step. [LeftOut]
+/// finds the rest.
+///
+/// @param earlier the things of each earlier step of its chapter
+/// @param later those of all later steps of its chapter
+/// @param showsClosed whether it refers to a sign that any closed client may have
+/// @param hasLanes whether its chapter shows answers or stopped requests between the producers and
+///   the brokers
+public record StepNeeds(
+        List<Set<Subject>> earlier,
+        Set<Subject> now,
+        Set<Subject> later,
+        boolean showsClosed,
+        boolean hasLanes) {
+    /// The signs that are on the card of a client, or on its line.
+    private static final Set<Sign> OF_CLIENTS =
+            EnumSet.of(Sign.STATE, Sign.NOTE, Sign.NAME_TAG, Sign.ORDER);
+
+    /// @param index of the step in its chapter, from 0
+    public static StepNeeds of(Lesson.Chapter chapter, int index) {
+        List<Step> steps = chapter.steps();
+        List<Set<Subject>> things = steps.stream().map(StepNeeds::things).toList();
+        return new StepNeeds(
+                things.subList(0, index),
+                things.get(index),
+                things.stream().skip(index + 1L).flatMap(Set::stream).collect(Collectors.toSet()),
+                steps.get(index).guidance().references().stream()
+                        .anyMatch(StepNeeds::isOfAnyClient),
+                steps.stream().anyMatch(StepNeeds::hasLanes));
+    }
+
+    private static boolean isOfAnyClient(Reference reference) {
+        boolean isNarrow =
+                reference.sign() != null
+                        && !reference.things().isEmpty()
+                        && reference.subjects().stream()
+                                .noneMatch(Subject.OfGroup.class::isInstance);
+        return OF_CLIENTS.contains(reference.sign()) && !isNarrow;
+    }
+
+    private static Set<Subject> things(Step step) {
+        Set<Subject> things = new HashSet<>();
+        step.guidance().references().forEach(each -> things.addAll(each.subjects()));
+        Stream.concat(
+                        Stream.ofNullable(step.directive().selected()),
+                        step.directive().highlighted().stream())
+                .forEach(target -> {
+                    if (target instanceof Target.OfThing(Subject thing)) {
+                        things.add(thing);
+                    }
+                });
+        if (step.question() instanceof Question.OfChoice question) {
+            question.choices().stream()
+                    .flatMap(choice -> Stream.ofNullable(choice.thing()))
+                    .forEach(things::add);
+        }
+        // A step may stop clients and delete topics only to make room. Otherwise it names them.
+        step.actions().stream()
+                .filter(each ->
+                        !(each instanceof Action.StopClient || each instanceof Action.DeleteTopic))
+                .forEach(action -> things.addAll(things(action)));
+        return things;
+    }
+
+    /// The clients, groups and topics that an action works on.
+    static List<Subject> things(Action action) {
+        return switch (action) {
+            case Action.Unawaited unawaited -> things(unawaited.request());
+            case Action.CreateTopic create -> topic(create.topic().name());
+            case Action.CreatePartitions create -> topic(create.topic());
+            case Action.DeleteTopic delete -> topic(delete.topic());
+            case Action.Reassign move -> topic(move.partition().topic());
+            case Action.Elect elect -> topic(elect.partition().topic());
+            case Action.Configure set when set.owner() instanceof Owner.Topic(String name) ->
+                    topic(name);
+            case Action.SetOffsets(var offsets) ->
+                    List.of(
+                            new Subject.OfGroup(offsets.group()),
+                            new Subject.OfTopic(offsets.topic()));
+            case Action.StartProducer(var plan) -> client(plan.name(), Stream.of(plan.topic()));
+            case Action.StartConsumer(var plan) ->
+                    client(
+                            plan.name(),
+                            Stream.concat(
+                                    plan.topics().stream(),
+                                    Stream.of(
+                                            plan.output().topic(),
+                                            plan.failures().deadLetterTopic())));
+            case Action.StopClient stop -> client(stop.client());
+            case Action.CrashClient crash -> client(crash.client());
+            case Action.PauseClient pause -> client(pause.client());
+            case Action.ResumeClient resume -> client(resume.client());
+            case Action.Send send -> client(send.producer());
+            case Action.DeleteKey delete -> client(delete.producer());
+            case Action.Transact call -> client(call.producer());
+            case Action.Break(var template) ->
+                    template.clients().stream().<Subject>map(Subject.OfClient::new).toList();
+            default -> List.of();
+        };
+    }
+
+    private static List<Subject> topic(String name) {
+        return List.of(new Subject.OfTopic(name));
+    }
+
+    private static List<Subject> client(String name) {
+        return List.of(new Subject.OfClient(name));
+    }
+
+    private static List<Subject> client(String name, Stream<String> topics) {
+        return Stream.concat(client(name).stream(), topics.map(Subject.OfTopic::new)).toList();
+    }
+
+    private static boolean hasLanes(Step step) {
+        return step.guidance().references().stream().anyMatch(each -> each.sign() == Sign.ANSWER)
+                || step.actions().stream()
+                        .anyMatch(action ->
+                                action instanceof Action.Break(var template)
+                                        && stopsProducer(template.sample()));
+    }
+
+    private static boolean stopsProducer(Fault fault) {
+        return switch (fault) {
+            case Fault.Hold hold -> isOfProducer(hold.route());
+            case Fault.Drop drop -> isOfProducer(drop.route());
+            case Fault.Swallow swallow -> isOfProducer(swallow.route());
+            case Fault.Cut cut -> cut.from().isClient() || cut.to().isClient();
+            default -> false;
+        };
+    }
+
+    private static boolean isOfProducer(Route route) {
+        return route.api().isEmpty()
+                ? route.from().isClient() || route.to().isClient()
+                : RequestApi.of(route.api()) == RequestApi.PRODUCE;
+    }
+}
