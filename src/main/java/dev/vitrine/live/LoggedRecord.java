@@ -19,6 +19,7 @@ import java.util.List;
 /// @param headers at most [#HEADERS_MAX]
 /// @param producerId -1 when its producer is not idempotent
 /// @param sequence the producer's sequence number in this partition, or -1
+/// @param batchOffset the first offset of its batch
 /// @param control whether it is a control record, which consumers do not get
 public record LoggedRecord(
         long offset,
@@ -29,6 +30,7 @@ public record LoggedRecord(
         List<Header> headers,
         long producerId,
         int sequence,
+        long batchOffset,
         boolean control) {
 
     /// How many headers of a record are kept.
@@ -84,6 +86,7 @@ public record LoggedRecord(
                 List.copyOf(headers),
                 batch.producerId(),
                 batch.hasProducerId() ? record.sequence() : -1,
+                batch.baseOffset(),
                 batch.isControlBatch());
     }
 

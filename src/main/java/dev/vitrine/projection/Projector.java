@@ -72,7 +72,10 @@ public final class Projector implements Copyable {
                 nodes.started(e);
                 deliveries.nodeStarted(e.node());
             }
-            case Event.NodePaused e -> nodes.paused(e);
+            case Event.NodePaused e -> {
+nodes.paused(e);
+deliveries.nodePaused(e);
+}
             case Event.NodeConfigured e -> {}
             case Event.NodeStopping e -> nodes.stopping(e);
             case Event.NodeEnded e -> {
@@ -116,7 +119,10 @@ public final class Projector implements Copyable {
             case Event.ReplicaRoleTaken e -> {}
             case Event.RecordsAppended e -> topics.appended(e);
             case Event.LogTransactionChanged e -> topics.transactionChanged(e);
-            case Event.DuplicateBatchReceived e -> topics.duplicateReceived(e);
+            case Event.DuplicateBatchReceived e -> {
+topics.duplicateReceived(e);
+deliveries.duplicateReceived(e);
+}
             case Event.HighWatermarkMoved e -> topics.highWatermarkMoved(e);
             case Event.LogStartMoved e -> topics.logStartMoved(e);
             case Event.SegmentsChanged e -> topics.segmentsChanged(e);

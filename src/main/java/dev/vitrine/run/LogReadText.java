@@ -61,7 +61,8 @@ public final class LogReadText {
                 producer,
                 record.producerId(),
                 record.control() ? control(record.key()) : null,
-                ids.idOf(record.header(Workload.RUN_HEADER), bytes(record.value())));
+                ids.idOf(record.header(Workload.RUN_HEADER), bytes(record.value())),
+ new RecordRow.Place(record.batchOffset(), record.sequence()));
     }
 
     private static RecordRow.Control control(@Nullable Payload key) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param producerId -1 without idempotence
 /// @param control the kind of a control record; null for a record that consumers get
 /// @param id of a record from a client in this process; null for others
+/// @param place in its batch; null when unknown
 public record RecordRow(
         long offset,
         int leaderEpoch,
@@ -25,7 +26,27 @@ public record RecordRow(
         String producer,
         long producerId,
         @Nullable Control control,
-        @Nullable RecordId id) {
+        @Nullable RecordId id,
+        @Nullable Place place) {
+    /// @param batchOffset the first offset of its batch
+    /// @param sequence the number that an idempotent producer gave the record; -1 for none
+    public record Place(long batchOffset, int sequence) {}
+
+    /// A record whose batch is unknown.
+    public RecordRow(
+            long offset,
+            int leaderEpoch,
+            long timestampMs,
+            String key,
+            String value,
+            String headers,
+            String producer,
+            long producerId,
+            @Nullable Control control,
+            @Nullable RecordId id) {
+        this(offset, leaderEpoch, timestampMs, key, value, headers, producer, producerId, control, id, null);
+    }
+
     /// The kinds of Kafka's control records.
     public enum Control {
         /// The marker of a committed transaction.

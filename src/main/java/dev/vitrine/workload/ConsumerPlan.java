@@ -191,6 +191,11 @@ public record ConsumerPlan(
         return name + ERRORS;
     }
 
+    /// The client ids that the producers of a consumer have, if it has any.
+    public static List<String> producersOf(String consumer) {
+        return List.of(consumer + RESULTS, consumer + ERRORS);
+    }
+
     /// The producer that writes the results.
     public ProducerPlan resultProducer() {
         return ProducerPlan.of(name + RESULTS, output.topic())

@@ -1,5 +1,8 @@
 package dev.vitrine.projection.snapshot;
 
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.HashMap;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.SentRecord;
 import dev.vitrine.event.TopicPartition;
@@ -32,6 +35,7 @@ public final class DeliveriesFold implements Copyable {
 
     private final TopicsFold topics;
     private final Map<String, Producer> producers = new TreeMap<>();
+    private final Set<Integer> paused = new TreeSet<>();
 
     public DeliveriesFold(TopicsFold topics) {
         this.topics = topics;
@@ -70,6 +74,41 @@ public final class DeliveriesFold implements Copyable {
         Producer producer = producer(event.clientId(), RequestApi.of(event.api()));
         if (producer != null) {
             producer.answered(event);
+            Attempt last = producer.current(event.node());
+            if (last != null && last.result() == Result.REFUSED) {
+                producer.put(last.ledBy(otherLeader(last)));
+            }
+        }
+    }
+
+    private int otherLeader(Attempt refused) {
+        List<Integer> leaders =
+                topics.view().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .filter(each -> refused.partitions().contains(each.id()))
+                        .map(PartitionView::leader)
+                        .distinct()
+                        .toList();
+        return leaders.size() == 1 && leaders.getFirst() != refused.node()
+                ? leaders.getFirst()
+                : Attempt.UNKNOWN;
+    }
+
+    /// The event names no producer. So it counts only if a single one can be meant.
+    public void duplicateReceived(Event.DuplicateBatchReceived event) {
+        List<TopicPartition> about = List.of(new TopicPartition(event.topic(), event.partition()));
+        Map<Producer, Attempt> waiting = new HashMap<>();
+        for (Producer producer : producers.values()) {
+            Attempt last = producer.current(event.node());
+            if (last != null
+                    && last.result() == Result.WAITING
+                    && last.isRepeat()
+                    && last.partitions().equals(about)) {
+                waiting.put(producer, last);
+            }
+        }
+        if (waiting.size() == 1) {
+            waiting.forEach((producer, last) -> producer.put(last.knownAt(event.baseOffset())));
         }
     }
 
@@ -95,8 +134,24 @@ public final class DeliveriesFold implements Copyable {
         }
     }
 
+    public void nodePaused(Event.NodePaused event) {
+        if (event.paused()) {
+            paused.add(event.node());
+        } else {
+            paused.remove(event.node());
+        }
+    }
+
     public void nodeEnded(int node) {
-        producers.values().forEach(producer -> producer.unanswered(node));
+        boolean wasPaused = paused.remove(node);
+        for (Producer producer : producers.values()) {
+            producer.unanswered(node);
+            // A paused broker reports no requests.
+            if (wasPaused && producer.waitsOnlyFor(node)) {
+                List<TopicPartition> about = ledBy(node, producer.topics);
+                producer.end(new Attempt(node, about, Result.UNANSWERED, "", 1));
+            }
+        }
     }
 
     public void nodeStarted(int node) {
@@ -248,6 +303,11 @@ public final class DeliveriesFold implements Copyable {
             }
         }
 
+        /// Whether it has records without any result, and has only ever written to this broker.
+        boolean waitsOnlyFor(int node) {
+            return !isOver && attempts.isEmpty() && connections.keySet().equals(Set.of(node));
+        }
+
         /// When the broker is back and all records are stored, its failure explains nothing more.
         void nodeStarted(int node) {
             if (isOver && attempts.removeIf(each -> isBrokenAt(each, node))) {
@@ -294,6 +354,7 @@ public final class DeliveriesFold implements Copyable {
                                 List.copyOf(attempts),
                                 Math.max(0, sent - before),
                                 List.copyOf(first),
+List.copyOf(newest.values()),
                                 failed > failedBefore);
                 view = made;
             }

@@ -13,10 +13,11 @@ import java.util.List;
 /// @param records how many the send has. After a failure: those that were pending then, and all
 ///   later ones
 /// @param first the first of these records, as many as are known
+/// @param newest the last records of the producer, also of earlier sends; oldest first
 /// @param hasFailed whether the producer gave up a record of this send
 public record Delivery(
-        List<Attempt> attempts, long records, List<SentRecord> first, boolean hasFailed) {
-    public static final Delivery NONE = new Delivery(List.of(), 0, List.of(), false);
+        List<Attempt> attempts, long records, List<SentRecord> first, List<SentRecord> newest, boolean hasFailed) {
+    public static final Delivery NONE = new Delivery(List.of(), 0, List.of(), List.of(), false);
 
     public enum Result {
         /// The broker has the request, and has not answered yet.
@@ -44,9 +45,16 @@ public record Delivery(
     ///
     /// @param error Kafka's name of the error in the answer; empty for none
     /// @param number 1 for the first try, and 2 at the second broker; [#MANY] for a later try
+    /// @param leader the other broker that led when this one refused; [#UNKNOWN] for none
+    /// @param storedAt the offset at which the broker had the batch already; [#UNKNOWN] for none
     public record Attempt(
-            int node, List<TopicPartition> partitions, Result result, String error, int number) {
+            int node, List<TopicPartition> partitions, Result result, String error, int number, int leader, long storedAt) {
         public static final int MANY = 3;
+        public static final int UNKNOWN = -1;
+
+        public Attempt(int node, List<TopicPartition> partitions, Result result, String error, int number) {
+            this(node, partitions, result, error, number, UNKNOWN, UNKNOWN);
+        }
 
         /// Whether the producer has sent these records before.
         public boolean isRepeat() {
@@ -54,11 +62,19 @@ public record Delivery(
         }
 
         Attempt with(Result next, String itsError) {
-            return new Attempt(node, partitions, next, itsError, number);
+            return new Attempt(node, partitions, next, itsError, number, leader, storedAt);
         }
 
         Attempt asTry(int other) {
-            return new Attempt(node, partitions, result, error, other);
+            return new Attempt(node, partitions, result, error, other, leader, storedAt);
+        }
+
+        Attempt ledBy(int other) {
+            return new Attempt(node, partitions, result, error, number, other, storedAt);
+        }
+
+        Attempt knownAt(long offset) {
+            return new Attempt(node, partitions, result, error, number, leader, offset);
         }
     }
 }

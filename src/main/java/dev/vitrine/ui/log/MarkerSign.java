@@ -28,7 +28,8 @@ final class MarkerSign {
         drawing.add(new Shape.Plate(cell, RADIUS, fill, Tint.of(ink), 1, Shape.Dash.SOLID));
         String commit = say("commit");
         String abort = say("abort");
-        TextStyle style = TextStyle.STRONG;
+        boolean isWide = drawing.width(commit, TextStyle.STRONG) + 2 <= cell.width();
+        TextStyle style = isWide ? TextStyle.STRONG : TextStyle.SMALL_STRONG;
         double widest = Math.max(drawing.width(commit, style), drawing.width(abort, style));
         if (widest + 2 <= cell.width() && style.height() <= cell.height()) {
             Tint letters = Tint.of(Ink.TEXT);

@@ -83,6 +83,14 @@ public final class RecordText {
         return plain.chars().allMatch(letter -> letter == '.' || letter == '…') ? "" : plain;
     }
 
+    /// Whether two records have the same key and the same content, and it is not empty.
+    public static boolean saySame(RecordRow one, RecordRow other) {
+        String content = FILLING.matcher(content(one)).replaceFirst("");
+        return !content.isEmpty()
+                && one.key().equals(other.key())
+                && content.equals(FILLING.matcher(content(other)).replaceFirst(""));
+    }
+
     /// What a large cell shows below the key; empty for nothing.
     static String belowKey(RecordRow row) {
         if (row.control() != null || !hasKey(row)) {

@@ -19,8 +19,8 @@ import dev.vitrine.ui.theme.Ink;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Draws the usual answer where it arrives, beside the producer's card: "stored", or "no answer
-/// yet". It stays until the next send. A producer with a rate has none, because it would flicker.
+/// Draws the usual answer where it arrives, beside the producer's card: "stored", "no answer yet",
+/// or with acks=0 "no answer". It stays until the next send. A producer with a rate has none, because it would flicker.
 final class AnswerNote {
     private static final double AIR = 2;
 
@@ -53,15 +53,17 @@ final class AnswerNote {
                         .forEach(about::add);
             }
         }
-        if (about.isEmpty() || (!waits && delivery.hasFailed())) {
+        boolean getsNone = producer.asksForNoAnswer();
+        if (getsNone ? totals.sent() == 0 : (about.isEmpty() || (!waits && delivery.hasFailed()))) {
             return;
         }
         about.add(new Subject.OfClient(producer.name()));
         Shape.Wire first = wires.getFirst();
-        String text = waits ? say("no answer yet") : say("stored");
+        boolean isStored = !waits && !getsNone;
+String text = getsNone ? say("no answer") : waits ? say("no answer yet") : say("stored");
         double room = lines.leftGap() - 2 * AIR;
         WrappedPill pill = WrappedPill.of(drawing, text, room);
-        if (!waits && !pill.isShown()) {
+        if (isStored && !pill.isShown()) {
             pill = WrappedPill.of(drawing, say("OK"), room);
         }
         double fall = wires.stream().mapToDouble(wire -> wire.y2() - wire.y1()).sum();
@@ -75,8 +77,8 @@ final class AnswerNote {
         }
         for (Box box : tried) {
             if (pill.isShown() && box.y() >= 0 && taken.stream().noneMatch(box::overlaps)) {
-                Ink ink = waits ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
-                pill.draw(drawing, box, ink, !waits);
+                Ink ink = getsNone ? Ink.MUTED : waits ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
+                pill.draw(drawing, box, ink, isStored);
                 SignMeaning meaning = new SignMeaning(Sign.ANSWER, List.copyOf(about), null, ink);
                 drawing.sign("answer-" + producer.name(), text, box, meaning);
                 taken.add(box);

@@ -37,6 +37,8 @@ enum ClientState {
     CRASHED(english("crashed"), Ink.DANGER_TEXT, true),
     /// It still runs, but it is no member any more.
     THROWN_OUT(english("thrown out"), Ink.DANGER_TEXT, true),
+    /// A newer producer has its `transactional.id`.
+    FENCED(english("fenced"), Ink.DANGER_TEXT, true),
     /// It ended with an exception.
     FAILED(english("failed"), Ink.DANGER_TEXT, true);
 
@@ -94,7 +96,8 @@ enum ClientState {
 
     private static ClientState ended(ClientView view, Membership membership, StageOptions options) {
         if (!view.exception().isEmpty()) {
-            return FAILED;
+            boolean isFenced = view.exception().endsWith("ProducerFencedException");
+            return isFenced && options.explains(Term.FENCED_PRODUCER) ? FENCED : FAILED;
         }
         if (view.run().hasCrashed()) {
             return CRASHED;

@@ -60,6 +60,7 @@ record ClientSummary(
                     .of(client)
                     .filter(its -> its.isNamed() || detail.compareTo(ClientDetail.SHORT) <= 0)
                     .ifPresent(its -> extras.add(its.part(drawing, width)));
+            parts.addAll(aboutTransactionsAndWriting(client, detail, width));
             List<CardPart> order =
                     new ReadingOrder(drawing, content, contents, client, width).parts(received);
             boolean showsOrder =
@@ -74,6 +75,10 @@ record ClientSummary(
             if (!options.showsInternals()) {
                 Ink ink = ClientColours.ink(client);
                 parts.addAll(new AwaitedCopies(drawing, content, view, ink, width).parts());
+                if (detail != ClientDetail.LOW) {
+                    parts.addAll(new TransactionWords(drawing, content, view, width).ofProducer());
+                }
+                parts.addAll(new ProducerMemory(drawing, content, contents, view, ink, width).parts());
                 extras.addAll(
                         new ProducerNote(drawing, content, contents, view, ink, width)
                                 .parts(records > 0 || options.refersTo(Sign.NOTE, subject)));
@@ -93,6 +98,25 @@ record ClientSummary(
                 asides,
                 parts,
                 extras);
+    }
+
+    private List<CardPart> aboutTransactionsAndWriting(StageClient client, ClientDetail detail, double width) {
+        ClientView view = client.view();
+        StageOptions options = content.options();
+        List<CardPart> parts = new ArrayList<>();
+        if (view == null || options.showsInternals()) {
+            return parts;
+        }
+        Ink ink = ClientColours.ink(client);
+        List<Pipeline> own = content.pipelines().stream().filter(each -> each.reader().name().equals(view.name())).toList();
+        boolean hasRoom = detail.compareTo(ClientDetail.SHORT) <= 0;
+        if ((own.isEmpty() && hasRoom) || options.refersTo(Sign.ISOLATION, new Subject.OfClient(view.name()))) {
+            parts.addAll(new TransactionWords(drawing, content, view, width).ofConsumer(ink));
+        }
+        if (options.isLesson() || hasRoom) {
+            own.forEach(each -> parts.addAll(each.parts(drawing, content, ink, width)));
+        }
+        return parts;
     }
 
     private List<CardBadge> badges(

@@ -58,6 +58,7 @@ record DrawingKey(
                         now.clients(),
                         now.clientMetadata(),
                         now.groups(),
+                        now.transactions(),
                         now.messages(),
                         now.traffic(),
                         now.diagnostics().obstacles(),

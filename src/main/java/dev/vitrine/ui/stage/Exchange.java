@@ -24,15 +24,9 @@ import java.util.stream.Stream;
 /// A request of a producer that does not take the usual way: it is held, lost or refused, or it is
 /// a repeat. [ExchangeLane] draws it.
 ///
-/// @param error Kafka's name of the error in the answer; empty for none
-/// @param number see [Attempt#number]
-record Exchange(
-        ClientView producer,
-        int node,
-        List<TopicPartition> partitions,
-        Kind kind,
-        String error,
-        int number) {
+/// @param attempt the request; for one that no broker has got, what is known of it
+/// @param held how many requests a fault holds
+record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
     enum Kind {
         CUT,
         REQUEST_HELD,
@@ -42,7 +36,9 @@ record Exchange(
         ANSWER_HELD,
         ANSWER_LOST,
         REFUSED,
-        STORED;
+        STORED,
+        /// No records, but the question for the leader.
+        METADATA;
 
         boolean stopsRequest() {
             return this == CUT || this == REQUEST_HELD || this == REQUEST_LOST;
@@ -78,24 +74,20 @@ record Exchange(
         for (Attempt each : delivery.attempts()) {
             boolean isStopped =
                     !each.result().isBroken()
-                            && stopped.stream().anyMatch(other -> other.node == each.node());
+                            && stopped.stream().anyMatch(other -> other.node() == each.node());
             boolean isShown =
                     producer.isHere()
                             ? each.result().isFailure()
                                     || (each.isRepeat() && !delivery.hasFailed())
                             : each.result() == Delivery.Result.REFUSED;
             if (isShown && !isStopped) {
-                all.add(
-                        new Exchange(
-                                producer,
-                                each.node(),
-                                each.partitions(),
-                                kind(each.result()),
-                                each.error(),
-                                each.number()));
+                all.add(new Exchange(producer, kind(each.result()), each, 0));
             }
         }
         all.addAll(stopped);
+        if (all.stream().allMatch(each -> each.kind.isBroken())) {
+            MetadataQuestion.of(content, producer).ifPresent(all::add);
+        }
         return all;
     }
 
@@ -122,20 +114,16 @@ record Exchange(
             int node = broker.id();
             List<TopicPartition> ids =
                     uses.stream().filter(use -> use.node() == node).map(PartitionUse::id).toList();
+            Attempt first = new Attempt(node, ids, Delivery.Result.WAITING, "", 1);
+            int held = (int) frames.stream().filter(each -> each.to() == node).count();
             if (frames.stream().anyMatch(each -> each.from() == node)) {
                 Attempt last = newestAt(producer.delivery(), node);
-                all.add(
-                        new Exchange(
-                                producer,
-                                node,
-                                ids,
-                                Kind.ANSWER_HELD,
-                                last.error(),
-                                last.number()));
-            } else if (frames.stream().anyMatch(each -> each.to() == node)) {
-                all.add(new Exchange(producer, node, ids, Kind.REQUEST_HELD, "", 1));
+                Attempt answered = new Attempt(node, ids, last.result(), last.error(), last.number());
+all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
+            } else if (held > 0) {
+                all.add(new Exchange(producer, Kind.REQUEST_HELD, first, held));
             } else if (!ids.isEmpty() && isCut(content, producer.name(), node)) {
-                all.add(new Exchange(producer, node, ids, Kind.CUT, "", 1));
+                all.add(new Exchange(producer, Kind.CUT, first, 0));
             }
         }
         return all;
@@ -160,8 +148,29 @@ record Exchange(
                 .isCut(LinkEnd.ofClient(client), LinkEnd.of(node));
     }
 
+    int node() {
+        return attempt.node();
+    }
+
+    List<TopicPartition> partitions() {
+        return attempt.partitions();
+    }
+
+    /// Kafka's name of the error in the answer; empty for none.
+    String error() {
+        return attempt.error();
+    }
+
     boolean isRepeat() {
-        return number > 1;
+        return attempt.isRepeat();
+    }
+
+    /// The words above the line; empty for none.
+    String request() {
+        if (kind == Kind.METADATA) {
+            return say("asks: who leads?");
+        }
+        return isRepeat() ? say("sent again") : "";
     }
 
     /// Whether the cells of the records lie on the line. In a topic with several partitions the
@@ -170,6 +179,7 @@ record Exchange(
         TopicView topic = content.snapshot().topic(producer.topic());
         Produced totals = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         return topic != null
+ && kind != Kind.METADATA
                 && topic.partitions().size() == 1
                 && producer.delivery().records() > 0
                 && (kind != Kind.CUT || totals.pending() > 0)
@@ -177,36 +187,50 @@ record Exchange(
     }
 
     /// What the barrier does; empty for none.
-    String barrier() {
+    String barrier(StageOptions options) {
         return switch (kind) {
             case CUT -> say("no connection");
-            case REQUEST_HELD -> say("held");
+            case REQUEST_HELD -> held > 1 && partitions().size() == 1 && options.explains(Term.BATCH) ? say("%s batches held", held) : say("held");
             case REQUEST_LOST -> say("never arrived");
             case UNANSWERED -> say("no answer");
             case ANSWER_HELD -> say("answer held");
             case ANSWER_LOST -> say("answer lost");
-            case WAITING, REFUSED, STORED -> "";
+            case WAITING, REFUSED, STORED, METADATA -> "";
         };
     }
 
     /// What the broker answered, or that the producer waits for it; empty for neither.
     String answer(StageOptions options) {
-        if (!error.isEmpty()) {
+        if (!error().isEmpty()) {
             return refusal(options);
         }
         return switch (kind) {
             case WAITING -> say("no answer yet");
             case ANSWER_HELD, ANSWER_LOST -> producer.inApp() ? say("stored") : "";
-            case STORED -> number == 2 ? say("2nd try: stored") : say("stored");
+            case STORED -> stored();
+case METADATA -> say("broker %s leads", attempt.leader());
             case CUT, REQUEST_HELD, REQUEST_LOST, UNANSWERED, REFUSED -> "";
         };
     }
 
+    private String stored() {
+        if (attempt.storedAt() != Attempt.UNKNOWN) {
+            return say("had it already");
+        }
+        return attempt.number() == 2 ? say("2nd try: stored") : say("stored");
+    }
+
+    private String notTheLeader(StageOptions options) {
+        if (options.explains(Term.METADATA) && attempt.leader() >= 0) {
+            return say("broker %s leads", attempt.leader());
+        }
+        return options.explains(Term.LEADER) ? say("not the leader") : "";
+    }
+
     private String refusal(StageOptions options) {
         String why =
-                switch (error) {
-                    case "NOT_LEADER_OR_FOLLOWER" ->
-                            options.explains(Term.LEADER) ? say("not the leader") : "";
+                switch (error()) {
+                    case "NOT_LEADER_OR_FOLLOWER" -> notTheLeader(options);
                     case "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND" ->
                             options.explains(Term.REPLICA) ? say("not enough replicas") : "";
                     case "INVALID_PRODUCER_EPOCH", "PRODUCER_FENCED" ->
@@ -222,14 +246,14 @@ record Exchange(
     /// All that its signs belong to.
     Subject[] subjects() {
         return Stream.concat(
-                        Stream.of(new Subject.OfClient(producer.name()), new Subject.OfNode(node)),
-                        partitions.stream()
-                                .map(id -> new Subject.OfReplica(id.topic(), id.partition(), node)))
+                        Stream.of(new Subject.OfClient(producer.name()), new Subject.OfNode(node())),
+ partitions().stream()
+                                .map(id -> new Subject.OfReplica(id.topic(), id.partition(), node())))
                 .toArray(Subject[]::new);
     }
 
     /// The id of one of its signs.
     String id(String sign) {
-        return sign + "-" + producer.name() + "@" + node + (kind.isBroken() ? "-before" : "");
+        return sign + "-" + producer.name() + "@" + node() + (kind.isBroken() ? "-before" : "");
     }
 }

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import static dev.vitrine.text.Texts.say;
-
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.ui.draw.Box;
@@ -79,12 +77,12 @@ final class ExchangeLane {
                         ? RecordStrip.of(measure, names, delivery.records(), forCells)
                         : null;
         this.cells = strip != null && strip.width() <= forCells + BEND ? strip : null;
-        this.again = WrappedPill.of(measure, exchange.isRepeat() ? say("sent again") : "", room);
+        this.again = WrappedPill.of(measure, exchange.request(), room);
         String words = exchange.answer(content.options());
         WrappedPill besideBend = WrappedPill.of(measure, words, room - TIP - BEND / 2);
         this.answer =
                 besideBend.isShown() ? besideBend : WrappedPill.of(measure, words, room - TIP);
-        this.barrier = WrappedPill.of(measure, exchange.barrier(), room);
+        this.barrier = WrappedPill.of(measure, exchange.barrier(content.options()), room);
     }
 
     Exchange exchange() {
@@ -152,9 +150,10 @@ final class ExchangeLane {
         Box records = cells == null ? null : drawCells(drawing, palette, cells, y);
         if (again.isShown()) {
             Box box = centred(again, y - above());
-            Ink ink = Ink.hueText(hue);
+            boolean asks = kind == Kind.METADATA;
+            Ink ink = asks ? answerInk() : Ink.hueText(hue);
             again.draw(drawing, box, ink, false);
-            sign(drawing, Sign.SENT_AGAIN, again, records == null ? box : box.union(records), ink);
+            sign(drawing, asks ? Sign.METADATA : Sign.SENT_AGAIN, again, records == null ? box : box.union(records), ink);
         }
         double top = y + half();
         Box stop = null;
@@ -224,6 +223,9 @@ final class ExchangeLane {
     private Ink answerInk() {
         if (!exchange.error().isEmpty()) {
             return Ink.DANGER_TEXT;
+        }
+        if (exchange.kind() == Kind.METADATA) {
+            return Ink.ACCENT;
         }
         return exchange.kind() == Kind.WAITING ? Ink.WARNING_TEXT : Ink.GOOD_TEXT;
     }

@@ -34,12 +34,17 @@ final class ExchangeLanes {
         double right = geometry.brokers().x();
         for (Exchange each : geometry.hasTrunks() ? List.<Exchange>of() : Exchange.of(content)) {
             Box card = brokers.card(each.node());
-            if (card != null && places.left(each.producer().name()) != null) {
+            Box own = places.left(each.producer().name());
+            if (card != null && own != null) {
                 boolean isBehindOthers =
                         geometry.cards().stream().anyMatch(other -> other.right() < card.x());
                 double y = isBehindOthers ? geometry.besideRow(card, true) : endY(each, brokers);
-                lanes.add(
-                        new Placed(new ExchangeLane(measure, content, each, left, right, card), y));
+                ExchangeLane lane = new ExchangeLane(measure, content, each, left, right, card);
+                if (!isBehindOthers && StageClient.left(content).size() > 1) {
+                    // Beside another producer's card the answer would seem to be for that one.
+                    y = StageGeometry.clamp(y, own.y() + lane.above(), own.bottom() - lane.below());
+                }
+                lanes.add(new Placed(lane, y));
             }
         }
         double bottom = geometry.legend().y();

@@ -130,6 +130,7 @@ final class LinkLines {
         lanes = ExchangeLanes.place(drawing, content, geometry, brokers, places);
         lanes.forEach(this::laneWire);
         List<PartitionUse> uses = PartitionUse.of(content);
+        content.pipelines().forEach(this::pipelineWires);
         for (PartitionUse use : uses) {
             Box card = brokers.card(use.node());
             NodeView node = content.snapshot().node(use.node());
@@ -144,6 +145,25 @@ final class LinkLines {
                             ? new Stroke(USE_WIDTH, hueTint(use.id(), USE_SHARE), Shape.Dash.SOLID)
                             : new Stroke(USE_WIDTH, BROKEN, Shape.Dash.DASHED);
             put(new Key(use.client(), use.node(), use.writes(), use.id()), box, y, card, stroke);
+        }
+    }
+
+    /// A consumer that writes has its card at the right, so these wires point to the left.
+    private void pipelineWires(Pipeline pipeline) {
+        Box box = places.reader(pipeline.reader().name());
+        for (PartitionUse use : PartitionUse.ofProducer(content, pipeline.writer())) {
+            Box card = brokers.card(use.node());
+            if (box == null || card == null || !pipeline.reader().isHere() || !content.isUp(use.node())) {
+                continue;
+            }
+            double end = brokers.wireY(use.node(), use.id());
+            double y = StageGeometry.clamp(end, box.centreY(), box.bottom() - 12);
+            Stroke stroke = new Stroke(USE_WIDTH, hueTint(use.id(), USE_SHARE), Shape.Dash.SOLID);
+            drawing.add(wire(new Key(use.client(), use.node(), false, use.id()), box, y, card, stroke));
+            LineMarks.arrow(drawing, card.right() + 6, card.right() + 1, end, stroke.tint());
+            wires.put(
+                    new Key(use.client(), use.node(), true, use.id()),
+                    new Shape.Wire(box.x(), y, card.right(), end, USE_WIDTH, stroke.tint(), stroke.dash()));
         }
     }
 

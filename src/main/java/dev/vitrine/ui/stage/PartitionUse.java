@@ -61,15 +61,20 @@ record PartitionUse(String client, boolean writes, TopicPartition id, int node) 
         return leader(content, id);
     }
 
-    /// The partitions with records of the producer's topic. Where there is only one partition, the
+    /// The partitions that the producer has written to: for a topic's only producer all that have records. Where there is only one partition, the
     /// producer can only write to that one.
     private static Set<TopicPartition> written(StageContent content, ClientView producer) {
         Set<TopicPartition> written = new TreeSet<>();
         producer.links().forEach(link -> written.addAll(link.produced()));
+        producer.delivery().attempts().forEach(each -> written.addAll(each.partitions()));
         TopicView topic = content.snapshot().topic(producer.topic());
         if (topic != null) {
             Produced results = producer.produced();
-            boolean hasSent = results != null && results.sent() > 0;
+            boolean isAlone =
+                    content.snapshot().clients().stream()
+                            .filter(each -> each.produces() && each.topics().contains(topic.name()))
+                            .count() == 1;
+            boolean hasSent = results != null && results.sent() > 0 && isAlone;
             for (PartitionView each : topic.partitions()) {
                 boolean hasRecords = each.logs().stream().anyMatch(log -> log.logEndOffset() > 0);
                 if (topic.partitions().size() == 1 || (hasSent && hasRecords)) {

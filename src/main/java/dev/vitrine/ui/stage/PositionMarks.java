@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -62,6 +63,12 @@ record PositionMarks(SignLines lines, Box line, Readings readings) {
     }
 
     private String whole() {
+        ReplicaView log = lines.log().row().log();
+        if (readings.reader().skipsAborted()
+                && ReaderMarks.isHeldBack(log)
+                && readings.next() == log.lastStableOffset()) {
+            return say("%s must wait here", readings.reader().group().name());
+        }
         String offset = NumberFormats.grouped(readings.next());
         return say("%s reads next: %s", readings.reader().group().name(), offset);
     }

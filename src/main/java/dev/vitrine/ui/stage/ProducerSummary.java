@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
+import dev.vitrine.ui.model.Forms;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -29,7 +30,7 @@ record ProducerSummary(
         Produced results = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         List<CardPart> parts = new ArrayList<>();
         if (!options.showsInternals()) {
-            if (producer.isHere() && detail == ClientDetail.FULL) {
+            if (producer.isHere() && detail == ClientDetail.FULL && !hasNameTag()) {
                 parts.addAll(lines(does(options), TextStyle.BODY, Ink.MUTED));
             }
             parts.addAll(detail == ClientDetail.LOW ? List.of() : inWords(results));
@@ -40,6 +41,12 @@ record ProducerSummary(
             parts.addAll(lost(grouped(results.lost()), detail));
         }
         return parts;
+    }
+
+    /// The tag takes the place of the line on acks, which are always `all` in a transaction.
+    private boolean hasNameTag() {
+        return producer.settings().containsKey(Forms.TRANSACTIONAL_ID)
+                && content.options().explains(Term.TRANSACTION);
     }
 
     /// A broker that is down may still have the records, so only then the pill leaves out the logs.
@@ -74,7 +81,7 @@ record ProducerSummary(
         // With acks=0 no broker says what it stored.
         String known =
                 producer.asksForNoAnswer()
-                        ? sent
+                        ? (results.failed() == 0 ? say("%s, no error", sent) : sent)
                         : sent + ", " + say("%s stored", grouped(results.acknowledged()));
         parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Ink.TEXT : Ink.MUTED));
         if (results.pending() > 0) {

@@ -214,6 +214,8 @@ final class ReaderMarks {
         Box above = lines.above();
         Box ofLog = above == null || groups.isEmpty() ? lines.below(0) : above;
         words.ofLog(ofLog, cells, content.options(), contents);
+        new NeverStored(lines, content, contents, cells).draw(lines.below(0));
+        new BatchBrackets(lines, content, cells).draw(lines.below(0));
         for (int i = 0; i < groups.size(); i++) {
             words.ofGroup(lines.below(i), groups.get(i));
             draw(lines, lines.below(i), groups.get(i), groups.size() > 1);
@@ -227,7 +229,7 @@ final class ReaderMarks {
 
     private void draw(SignLines lines, Box line, Readings readings, boolean isOneOfSeveral) {
         Reader reader = readings.reader();
-        boolean hasFlag = content.options().explains(Term.COMMITTED_OFFSET);
+        boolean hasFlag = hasFlag(reader, lines);
         ReadTicks ticks = new ReadTicks(lines, line, readings);
         ticks.want();
         PositionMarks marks = new PositionMarks(lines, line, readings);
@@ -265,6 +267,16 @@ final class ReaderMarks {
             continued.above();
         }
         ticks.draw();
+    }
+
+    /// Beside transactions "committed" has a second meaning. There a flag waits until a text refers
+    /// to it.
+    private boolean hasFlag(Reader reader, SignLines lines) {
+        StageOptions options = content.options();
+        return options.explains(Term.COMMITTED_OFFSET)
+                && (content.snapshot().transactions().isEmpty()
+                        || options.references().isEmpty()
+                        || options.refersTo(reader.meaning(Sign.COMMITTED, reader.ink(), lines.replica())));
     }
 
     private static void lastStableOffset(SignLines lines, Box line) {

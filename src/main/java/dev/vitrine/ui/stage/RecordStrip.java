@@ -11,6 +11,7 @@ import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /// Records outside a log, as cells side by side. The last cell counts those that have no room.
 ///
@@ -73,19 +74,27 @@ record RecordStrip(List<String> texts, List<Double> widths) {
             double centreY,
             int hue,
             boolean isStored) {
+        return isStored
+                ? each(left, centreY, (box, text) -> cell(drawing, palette, box, text, hue))
+                : drawOutlines(drawing, left, centreY, Ink.hue(hue), Ink.hueText(hue));
+    }
+
+    Box drawOutlines(DrawingBuilder drawing, double left, double centreY, Ink edge, Ink letters) {
+        Tint on = Tint.of(Ink.CARD);
+        return each(left, centreY, (box, text) -> {
+            drawing.add(new Shape.Plate(box, RADIUS, on, Tint.of(edge), EDGE, Shape.Dash.DASHED));
+            write(drawing, box, text, letters, on);
+        });
+    }
+
+    /// @return the box of all cells
+    private Box each(double left, double centreY, BiConsumer<Box, String> draw) {
         double x = Math.round(left);
         double y = Math.round(centreY - HEIGHT / 2);
         Box all = new Box(x, y, width(), HEIGHT);
         for (int i = 0; i < texts.size(); i++) {
             Box box = new Box(x, y, widths.get(i), HEIGHT);
-            if (isStored) {
-                cell(drawing, palette, box, texts.get(i), hue);
-            } else {
-                Tint on = Tint.of(Ink.CARD);
-                Tint edge = Tint.of(Ink.hue(hue));
-                drawing.add(new Shape.Plate(box, RADIUS, on, edge, EDGE, Shape.Dash.DASHED));
-                write(drawing, box, texts.get(i), Ink.hueText(hue), on);
-            }
+            draw.accept(box, texts.get(i));
             x = box.right() + GAP;
         }
         return all;

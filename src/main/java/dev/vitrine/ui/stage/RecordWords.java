@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Writes words at records: "skipped" and "×2" for a group, "aborted" and "stored twice" for the
-/// log. Neighbours share a word that is wider than a cell.
+/// Writes words at records: "skipped" and "×2" for a group, and for the log "stored twice", "sent
+/// later" and the state of a transaction. Neighbours share a word that is wider than a cell.
 record RecordWords(SignLines lines) {
     /// @param brief for a place where the text does not fit
     private record Word(String id, String text, String brief, String tip, SignMeaning meaning) {}
@@ -36,12 +36,9 @@ record RecordWords(SignLines lines) {
 
     private @Nullable Word ofLog(
             Cell cell, List<Cell> cells, StageOptions options, RecordContents contents) {
-        if (cell.part() == TransactionPart.ABORTED) {
-            String text = say("aborted");
-            SignMeaning meaning = SignMeaning.of(Sign.ABORTED, Ink.MUTED, lines.replica());
-            return options.explains(Term.TRANSACTION)
-                    ? new Word("aborted", text, text, cell.part().text(), meaning)
-                    : null;
+        Word word = options.explains(Term.TRANSACTION) ? ofTransaction(cell.part(), options) : null;
+        if (word != null) {
+            return word;
         }
         RecordId id = id(cell);
         if (id == null) {
@@ -52,7 +49,7 @@ record RecordWords(SignLines lines) {
         long shown = cells.stream().filter(other -> id.equals(id(other))).count();
         long copies = Math.max(shown, fate == null ? 0 : fate.copies());
         if (copies < 2) {
-            return null;
+            return overtaken(cell, id, cells, options);
         }
         String text = copies == 2 ? say("stored twice") : say("stored %s times", copies);
         return new Word(
@@ -61,6 +58,42 @@ record RecordWords(SignLines lines) {
                 copies == 2 ? say("twice") : say("%s times", copies),
                 text,
                 SignMeaning.of(Sign.TWICE, Ink.WARNING_TEXT, lines.replica()));
+    }
+
+    /// Committed records and markers are the usual thing, so their words wait for a text.
+    private @Nullable Word ofTransaction(TransactionPart part, StageOptions options) {
+        Word word =
+                switch (part) {
+                    case NONE -> null;
+                    case ABORTED -> word(part, Sign.ABORTED, Ink.MUTED, say("aborted"), say("aborted"));
+                    case OPEN -> word(part, Sign.TRANSACTION, Ink.ACCENT, say("open transaction"), say("open"));
+                    case COMMITTED -> word(part, Sign.TRANSACTION, Ink.GOOD_TEXT, say("committed transaction"), say("committed"));
+                    case COMMIT_MARKER, ABORT_MARKER -> word(part, Sign.MARKER, Ink.TEXT, say("marker"), say("marker"));
+                };
+        return word != null && (part.isWithheld() || options.refersTo(word.meaning)) ? word : null;
+    }
+
+    private Word word(TransactionPart part, Sign sign, Ink ink, String text, String brief) {
+        return new Word(sign.word(), text, brief, part.text(), SignMeaning.of(sign, ink, lines.replica()));
+    }
+
+    /// A word for a record that has changed places with another one of its producer.
+    private @Nullable Word overtaken(Cell cell, RecordId id, List<Cell> cells, StageOptions options) {
+        SignMeaning meaning = SignMeaning.of(Sign.OVERTAKEN, Ink.DANGER_TEXT, lines.replica());
+        if (!options.refersTo(meaning)) {
+            return null;
+        }
+        for (Cell other : cells) {
+            RecordId its = id(other);
+            boolean isAhead = cell.offset() < other.offset();
+            if (its != null
+                    && its.producer().equals(id.producer())
+                    && (isAhead ? its.number() < id.number() : its.number() > id.number())) {
+                String text = isAhead ? say("sent later") : say("sent earlier");
+                return new Word("overtaken", text, isAhead ? say("later") : say("earlier"), text, meaning);
+            }
+        }
+        return null;
     }
 
     private static @Nullable RecordId id(Cell cell) {
@@ -84,6 +117,14 @@ record RecordWords(SignLines lines) {
                     "×" + times,
                     say("Read more than once by %s", group),
                     reader.meaning(Sign.TWICE, Ink.DANGER_TEXT, lines.replica()));
+        }
+        if (cell.part() == TransactionPart.ABORTED && reader.skipsAborted() && cell.offset() < readings.next()) {
+            return new Word(
+                    "left-out-" + group,
+                    say("not read"),
+                    say("not read"),
+                    cell.part().text(),
+                    reader.meaning(Sign.SKIPPED, reader.textInk(), lines.replica()));
         }
         return readings.hasSkipped(cell)
                 ? new Word(

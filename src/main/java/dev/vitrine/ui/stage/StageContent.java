@@ -44,6 +44,7 @@ final class StageContent {
     private final ReadingGroups readingGroups;
     private final boolean hasNeeds;
     private final LeftOut leftOut;
+    private final List<Pipeline> pipelines;
     private ReaderRoom readerRoom = ReaderRoom.TIGHT;
     private boolean isStill = true;
 
@@ -98,7 +99,11 @@ final class StageContent {
                 }
             }
         }
+        this.pipelines = Pipeline.of(snapshot, options);
         for (ClientView client : clients()) {
+            if (pipelines.stream().anyMatch(each -> each.writer().name().equals(client.name()))) {
+                continue;
+            }
             if (!client.consumes() || client.produces()) {
                 left.add(client);
             } else if (!isMember(client)) {
@@ -223,6 +228,10 @@ final class StageContent {
     /// Producers, admin clients and clients that have sent no such request yet.
     List<ClientView> left() {
         return left;
+    }
+
+    List<Pipeline> pipelines() {
+        return pipelines;
     }
 
     List<GroupView> groups() {

@@ -203,7 +203,7 @@ final class LineSignsTest {
         store(2, 1);
         assertThat(signs())
                 .containsExactly(
-                        "answer-shop@1: refused: not the leader",
+                        "answer-shop@1: refused: broker 2 leads",
                         "sent-again-shop@2: sent again",
                         "answer-shop@2: 2nd try: stored");
         send(2, "Gil: 1 tea");

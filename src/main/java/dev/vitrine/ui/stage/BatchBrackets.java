@@ -1,0 +1,181 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.RecordText;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.workload.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/// Draws a bracket below each stored batch that a text refers to. Once idempotence is explained it
+/// has the sequence numbers, and words after the last cell say what they did to a repeat.
+///
+/// @param cells those of the log, without truncated ones
+record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
+    private static final double HOOK = 5;
+    private static final double WIDTH = 1.5;
+
+    /// Keeps the brackets of neighbours apart.
+    private static final double INSET = 2;
+
+    /// From the last cell to the words after it.
+    private static final double AIR = 12;
+
+    void draw(Box line) {
+        if (content.options().references().stream().noneMatch(each -> each.sign() == Sign.BATCH)) {
+            return;
+        }
+        List<CellRun<Long>> batches =
+                CellRun.of(cells, BatchBrackets::batchOffset).stream().filter(this::isWanted).toList();
+        batches.forEach(batch -> draw(line, batch));
+        if (!batches.isEmpty()
+                && batches.getLast().to() == lines.log().row().log().logEndOffset()
+                && content.options().explains(Term.IDEMPOTENCE)) {
+            repeat(batches.getLast());
+        }
+    }
+
+    private static @Nullable Long batchOffset(Cell cell) {
+        RecordRow record = cell.record();
+        RecordRow.Place place = record == null || record.control() != null ? null : record.place();
+        return place == null ? null : place.batchOffset();
+    }
+
+    private boolean isWanted(CellRun<Long> batch) {
+        SignMeaning meaning = meaning(batch, Ink.TEXT);
+        for (Reference each : content.options().references()) {
+            Range offsets = each.offsets();
+            if (each.sign() == Sign.BATCH
+                    && each.subjects().stream().allMatch(meaning::isAbout)
+                    && (offsets == null || offsets.overlaps(new Range(batch.from(), batch.to())))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private SignMeaning meaning(CellRun<Long> batch, Ink ink) {
+        RecordId id = record(batch.from()).id();
+        List<Subject> about = new ArrayList<>(List.of(lines.replica()));
+        if (id != null) {
+            about.add(new Subject.OfClient(id.producer()));
+        }
+        return new SignMeaning(Sign.BATCH, List.copyOf(about), null, ink).at(batch.from(), batch.to());
+    }
+
+    /// Of a cell that belongs to a batch.
+    private RecordRow record(long offset) {
+        return cells.stream()
+                .filter(cell -> cell.offset() == offset)
+                .map(cell -> Objects.requireNonNull(cell.record()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// `4`, or `0–1`; empty for a batch without numbers.
+    private String numbers(CellRun<Long> batch) {
+        int first = Objects.requireNonNull(record(batch.from()).place()).sequence();
+        int last = Objects.requireNonNull(record(batch.to() - 1).place()).sequence();
+        return first < 0 ? "" : first == last ? grouped(first) : grouped(first) + "–" + grouped(last);
+    }
+
+    /// The longest first.
+    private List<String> texts(CellRun<Long> batch) {
+        if (!content.options().explains(Term.IDEMPOTENCE) || !isNumberingTheSubject()) {
+            return List.of(say("one batch"), say("batch"));
+        }
+        String numbers = numbers(batch);
+        return numbers.isEmpty()
+                ? List.of(say("batch, no number"), say("no number"), "–")
+                : List.of(say("batch no. %s", numbers), say("no. %s", numbers), numbers);
+    }
+
+    /// Numbers are the default. They tell something only beside a producer that has none.
+    private boolean isNumberingTheSubject() {
+        return content.left().stream().anyMatch(each -> "off".equals(each.settings().get("idempotence")));
+    }
+
+    private void draw(Box line, CellRun<Long> batch) {
+        DrawingBuilder drawing = lines.drawing();
+        Box cellsOfIt = lines.at(line, batch.from(), batch.to());
+        Box span = SignLines.in(line, cellsOfIt.x() + INSET, cellsOfIt.width() - 2 * INSET);
+        if (!lines.take(span)) {
+            return;
+        }
+        List<String> texts = texts(batch);
+        Ink ink = Ink.hueText(content.hue(lines.log().row().log().id()));
+        double y = span.y();
+        drawing.add(
+                new Shape.Path(
+                        List.of(span.x(), span.x(), span.right(), span.right()),
+                        List.of(y - HOOK, y, y, y - HOOK),
+                        WIDTH,
+                        Tint.of(ink),
+                        Shape.Dash.SOLID));
+        texts.stream()
+                .filter(text -> drawing.width(text, TextStyle.STRONG) <= cellsOfIt.width())
+                .findFirst()
+                .ifPresent(text -> drawing.labelCentred(span.centreX(), span.centreY() + 1, text, TextStyle.STRONG, Tint.of(ink), lines.track().on()));
+        Box box = span.union(lines.track().cell(batch.from()));
+        drawing.sign(lines.log().row().id("batch") + "-" + batch.from(), texts.getFirst(), box, meaning(batch, ink));
+    }
+
+    /// Says what became of the last batch, if it came a second time.
+    private void repeat(CellRun<Long> batch) {
+        String numbers = numbers(batch);
+        RecordRow first = record(batch.from());
+        List<RecordRow> same =
+                cells.stream()
+                        .filter(cell -> cell.offset() < batch.from())
+                        .map(Cell::record)
+                        .filter(each -> each != null && RecordText.saySame(each, first))
+                        .toList();
+        if (cameAgain(batch)) {
+            write(batch, say("no. %s came again: not stored again", numbers), Ink.GOOD_TEXT);
+        } else if (numbers.isEmpty()) {
+            if (first.id() != null && same.stream().anyMatch(each -> Objects.equals(each.id(), first.id()))) {
+                write(batch, say("no number: stored again"), Ink.WARNING_TEXT);
+            }
+        } else if (!same.isEmpty() && isNumberingTheSubject()) {
+            write(batch, say("same content, new number: stored again"), Ink.WARNING_TEXT);
+        }
+    }
+
+    private boolean cameAgain(CellRun<Long> batch) {
+        ReplicaView log = lines.log().row().log();
+        return content.left().stream()
+                .flatMap(each -> each.delivery().attempts().stream())
+                .anyMatch(each -> each.node() == log.node() && each.partitions().contains(log.id()) && each.storedAt() == batch.value());
+    }
+
+    private void write(CellRun<Long> batch, String text, Ink ink) {
+        Box last = lines.track().cell(batch.to() - 1);
+        double x = last.right() + AIR;
+        WrappedPill pill = WrappedPill.of(lines.drawing(), text, lines.track().box().right() - x);
+        if (pill.isShown() && pill.height() <= last.height() + AIR) {
+            Box box = pill.at(x, last.centreY() - pill.height() / 2);
+            pill.draw(lines.drawing(), box, ink, true);
+            lines.drawing().sign(lines.log().row().id("batch-again"), text, box, meaning(batch, ink));
+        }
+    }
+}
