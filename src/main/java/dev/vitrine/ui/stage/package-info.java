@@ -17,14 +17,16 @@
 ///    `PositionMarks`, `ContinuedMark`, `CommittedFlags` and `WaitingBrackets`. `SizeRuler` and
 ///    `LatestWords` take a free line. `Replication` has the facts for `InSyncFrame`, `CopyLines`,
 ///    `ReplicaWords` and `LogSigns` (`MissingRecords`, `DroppedRecords`, `MarkLines`), whose words
-///    take the `FreeRoom`. `Countdowns` says which broker or client has a `Countdown`
+///    take the `FreeRoom`. `Countdowns` says which broker or client has a `Countdown`.
+///    `BatchBrackets` and `NeverStored` show what producers sent
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
 /// 7. `ClientColumns`: the columns at the sides, and the `ClientDetail` that fits. For each
 ///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with
 ///    `ProducerSummary`, `ConsumerSummary` and `StaleBadge`. Its signs are `ClientIcon`,
 ///    `ClientColours`, `ClientState` (from its `Membership`), and `NameTag`, `ProducerNote` and
 ///    `ReadingOrder`, `CommitRule` and `AwaitedCopies` on a `CardNote`. A `ClientOutline` stands
-///    for it before it starts. `GroupFrame` surrounds a group's cards and shows its `GroupHead`
+///    for it before it starts. `GroupFrame` surrounds a group's cards and shows its `GroupHead`.
+///    `ProducerMemory` and `TransactionWords` add notes, and a `Pipeline` is one card
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`
 ///    moves the records, and `LineSigns` shows barriers and answers

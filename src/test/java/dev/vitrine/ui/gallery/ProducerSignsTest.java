@@ -1,0 +1,265 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.event.Event.LogTransaction;
+import dev.vitrine.event.Event.SentRecord;
+import dev.vitrine.event.Reason;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.event.TransactionState;
+import dev.vitrine.fault.Links;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.RecordId;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// The signs for batches, for transactions, and for what the producer `shop` knows.
+final class ProducerSignsTest {
+    private static final double WIDTH = 1_150;
+    private static final double HEIGHT = 440;
+    private static final List<String> NAMES = List.of("Ann", "Ben", "Cem", "Dora", "Eve");
+
+    private final ClusterScript script = new ClusterScript();
+    private final List<RecordRow> rows = new ArrayList<>();
+    private final Map<Long, RecordFate> fates = new HashMap<>();
+    private RecordContents contents = new Contents();
+
+    ProducerSignsTest() {
+        script.nodes(1);
+        script.topic("orders", List.of(List.of(1)));
+    }
+
+    private final class Contents implements RecordContents.Fixed {
+        @Override
+        public @Nullable RecordRow row(ReplicaView log, long offset) {
+            return offset >= 0 && offset < rows.size() ? rows.get((int) offset) : null;
+        }
+
+        @Override
+        public boolean isGap(ReplicaView log, long offset) {
+            return false;
+        }
+
+        @Override
+        public @Nullable RecordFate fate(RecordId id) {
+            return fates.get(id.number());
+        }
+
+        @Override
+        public @Nullable GroupPosition position(String group, TopicPartition partition) {
+            return null;
+        }
+    }
+
+    private void shop(Map<String, String> settings) {
+        script.producer("shop", "orders", settings);
+        script.connect("shop", 1, "java");
+    }
+
+    /// Stores a batch with the records that the shop sent with these numbers.
+    private void store(boolean isNumbered, int... numbers) {
+        long first = rows.size();
+        for (int number : numbers) {
+            RecordId id = new RecordId("shop", number);
+            RecordRow.Place place = new RecordRow.Place(first, isNumbered ? number - 1 : -1);
+            String value = id + " " + NAMES.get(number - 1);
+            rows.add(new RecordRow(rows.size(), 0, 0, "–", value, "", "", -1, null, id, place));
+        }
+        script.grow("orders", 0, numbers.length);
+    }
+
+    private void send(int sent, int pending) {
+        List<SentRecord> all =
+                Stream.iterate(1, n -> n + 1).limit(sent).map(n -> new SentRecord(n, "", NAMES.get(n - 1))).toList();
+        script.emit(new Event.ProducerProgressed(Event.OUTSIDE, script.nowMs(), "shop", sent, sent - pending, 0, pending, all));
+    }
+
+    private void fate(long number, long offset, RecordFate.State state) {
+        RecordId id = new RecordId("shop", number);
+        fates.put(number, new RecordFate(id, "orders", null, 0, offset, state, "", 1, 0, true, RecordFate.Trace.NONE));
+    }
+
+    private void request() {
+        script.ask("shop", 1, "Produce", "orders-0");
+        script.answer("shop", 1, "Produce", "NONE");
+    }
+
+    private Drawing draw(Sign... named) {
+        List<Reference> references =
+                Stream.of(named).map(sign -> new Reference("", "", "", true, "", sign, List.of(), null)).toList();
+        StageLayout stage = new StageLayout();
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of(), Links.CLEAR, references, null));
+        stage.setContents(contents);
+        DrawingInput input = new DrawingInput(script.snapshot(), script.nowMs(), WIDTH, HEIGHT, 0, null, Theme.LIGHT.palette());
+        Drawing drawing = Fx.on(() -> stage.draw(input, new FontMeasure()));
+        assertThat(LayoutFaults.of(drawing, WIDTH, HEIGHT, 1)).isEmpty();
+        return drawing;
+    }
+
+    /// While a text refers to the sign.
+    private List<String> texts(Sign sign) {
+        return texts(sign, draw(sign));
+    }
+
+    private static List<String> texts(Sign sign, Drawing drawing) {
+        return drawing.elements().stream()
+                .filter(each -> each.value() instanceof SignMeaning it && it.sign() == sign)
+                .map(each -> each.text().replace('\n', ' '))
+                .toList();
+    }
+
+    @Test
+    void batchesHaveBracketsWhileATextRefersToThem() {
+        shop(Map.of());
+        store(true, 1, 2);
+        store(true, 3);
+        request();
+        request();
+        send(3, 0);
+
+        assertThat(texts(Sign.BATCH, draw())).isEmpty();
+        assertThat(texts(Sign.BATCH)).containsExactly("one batch", "one batch");
+        assertThat(texts(Sign.REQUESTS)).containsExactly("in 2 requests");
+    }
+
+    @Test
+    void repeatedBatchIsKnownByItsNumber() {
+        shop(Map.of("idempotence", "on"));
+        script.producer("till", "orders", Map.of("idempotence", "off"));
+        store(true, 1, 2);
+        store(true, 3);
+        send(3, 1);
+        script.ask("shop", 1, "Produce", "orders-0");
+        restart();
+        script.ask("shop", 1, "Produce", "orders-0");
+        script.emit(new Event.DuplicateBatchReceived(1, script.nowMs(), "orders", 0, 2, 2));
+        script.answer("shop", 1, "Produce", "NONE");
+
+        assertThat(texts(Sign.BATCH)).containsExactly("batch no. 0–1", "batch no. 2", "no. 2 came again: not stored again");
+        assertThat(texts(Sign.ANSWER)).containsExactly("had it already");
+    }
+
+    private void restart() {
+        script.end(1, Event.Ending.KILLED);
+        script.start(1);
+        script.log(1, "orders", 0, rows.size(), rows.size(), new Event.EpochStart(0, 0));
+        script.connect("shop", 1, "java");
+    }
+
+    @Test
+    void batchesWithoutNumbersCanChangePlaces() {
+        shop(Map.of("idempotence", "off"));
+        store(false, 1);
+        store(false, 4, 5);
+        store(false, 2, 3);
+
+        assertThat(texts(Sign.BATCH)).hasSize(3).containsOnly("batch, no number");
+        assertThat(texts(Sign.OVERTAKEN)).containsExactly("sent later", "sent earlier");
+    }
+
+    @Test
+    void producerWithoutAnswersKnowsNoOffsetAndKeepsNothing() {
+        shop(Map.of("acks", "0"));
+        store(false, 1, 2);
+        send(4, 0);
+        fate(4, -1, RecordFate.State.ACKNOWLEDGED);
+
+        assertThat(texts(Sign.ANSWER)).containsExactly("no answer");
+        assertThat(texts(Sign.TOLD_OFFSET)).singleElement().asString().endsWith("unknown (-1)");
+        assertThat(texts(Sign.KEPT)).containsExactly("keeps nothing sent, but not in the log: Cem, Dora");
+        assertThat(texts(Sign.LOST)).isEmpty();
+
+        fate(3, -1, RecordFate.State.LOST);
+        fate(4, -1, RecordFate.State.LOST);
+        assertThat(texts(Sign.LOST)).containsExactly("lost: Cem, Dora");
+    }
+
+    @Test
+    void recordsForAPausedBrokerAreKeptAndSentAgain() {
+        shop(Map.of("acks", "1"));
+        store(true, 1);
+        request();
+        send(1, 0);
+        fate(1, 0, RecordFate.State.ACKNOWLEDGED);
+        script.emit(new Event.NodePaused(1, script.nowMs(), true));
+        send(3, 2);
+        assertThat(texts(Sign.KEPT)).containsExactly("keeps in memory: Ben, Cem");
+
+        restart();
+        request();
+        assertThat(texts(Sign.SENT_AGAIN)).containsExactly("sent again");
+    }
+
+    @Test
+    void questionForTheLeaderShowsWhileATextRefersToIt() {
+        shop(Map.of());
+        script.ask("shop", 1, "Metadata", "");
+        script.answer("shop", 1, "Metadata", "NONE");
+        script.emit(new Event.ClientBelieved(Event.OUTSIDE, script.nowMs(), "shop", Map.of("orders", List.of(1)), Map.of(), "", -1));
+
+        assertThat(texts(Sign.METADATA, draw())).isEmpty();
+        assertThat(texts(Sign.METADATA)).containsExactly("asks: who leads?");
+        assertThat(texts(Sign.ANSWER, draw(Sign.METADATA))).containsExactly("broker 1 leads");
+    }
+
+    private void transaction(LogTransaction now, TransactionState state) {
+        contents = new CannedRecords().in(now, 0, 1, 2);
+        script.emit(new Event.LogTransactionChanged(1, script.nowMs(), "orders", 0, now));
+        script.emit(new Event.TransactionChanged(1, script.nowMs(), "till", 7, 0, state, Map.of(), Reason.NONE));
+    }
+
+    @Test
+    void transactionHasItsStateAtItsRecordsAndOnItsProducer() {
+        shop(Map.of("transactional.id", "till"));
+        script.consumer("bank", "orders", "", Map.of("isolation.level", "read_committed"));
+        script.grow("orders", 0, 2);
+        transaction(new LogTransaction(7, 0, LogTransaction.OPEN, false), TransactionState.ONGOING);
+        assertThat(texts(Sign.TRANSACTION, draw())).containsExactly("open transaction", "open transaction");
+        assertThat(texts(Sign.ISOLATION, draw())).containsExactly("reads only committed");
+
+        script.grow("orders", 0, 1);
+        transaction(new LogTransaction(7, 0, 2, true), TransactionState.COMPLETE_COMMIT);
+        assertThat(texts(Sign.TRANSACTION)).containsExactly("committed transaction", "has committed");
+        assertThat(texts(Sign.MARKER)).containsExactly("marker");
+    }
+
+    @Test
+    void programThatReadsAndWritesIsOneCard() {
+        script.topic("bills", List.of(List.of(1)));
+        script.producer("billing-producer", "bills", Map.of());
+        script.consumer("billing", "orders", "");
+        script.produced("billing-producer", 3, 3, 0, 0);
+
+        List<DrawnElement> all = draw().elements();
+
+        assertThat(all.stream().filter(each -> each.role() == DrawnElement.Role.CLIENT))
+                .extracting(DrawnElement::id)
+                .containsExactly("client-billing");
+        assertThat(all).extracting(DrawnElement::text).contains("has written 3 to bills");
+    }
+}
