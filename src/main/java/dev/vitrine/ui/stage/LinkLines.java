@@ -48,6 +48,9 @@ final class LinkLines {
 
     private static final double USE_SHARE = 0.85;
 
+    /// Keeps the wire of a consumer that writes apart from those of the partition's readers.
+    private static final double ABOVE_READERS = 14;
+
     private static final Tint BROKEN = Tint.mix(Ink.DANGER, 0.5, Ink.STAGE);
 
     private static final Set<RequestApi> READERS_APIS =
@@ -156,7 +159,7 @@ final class LinkLines {
             if (box == null || card == null || !pipeline.reader().isHere() || !content.isUp(use.node())) {
                 continue;
             }
-            double end = brokers.wireY(use.node(), use.id());
+            double end = brokers.wireY(use.node(), use.id()) - ABOVE_READERS;
             double y = StageGeometry.clamp(end, box.centreY(), box.bottom() - 12);
             Stroke stroke = new Stroke(USE_WIDTH, hueTint(use.id(), USE_SHARE), Shape.Dash.SOLID);
             drawing.add(wire(new Key(use.client(), use.node(), false, use.id()), box, y, card, stroke));

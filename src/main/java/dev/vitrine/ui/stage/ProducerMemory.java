@@ -78,14 +78,15 @@ record ProducerMemory(DrawingBuilder drawing, StageContent content, RecordConten
                     producer.delivery().newest().stream()
                             .filter(each -> !(fate(each.number()) instanceof RecordFate fate) || fate.state() == RecordFate.State.SENT)
                             .toList();
-            lines.addAll(cells(open, ink ));
+            lines.addAll(cells(open));
             return lines;
         }
         List<CardPart> lines = strong(say("keeps nothing"));
         List<SentRecord> missing = producer.asksForNoAnswer() ? afterTheLog() : List.of();
         if (!missing.isEmpty()) {
             lines.addAll(plain(say("sent, but not in the log:")));
-            lines.addAll(cells(missing, Ink.WARNING_TEXT));
+            String names = String.join(", ", missing.stream().map(RecordText::onCell).toList());
+            lines.add(CardPart.Line.of(names, TextStyle.STRONG, Ink.DANGER_TEXT));
         }
         return lines;
     }
@@ -105,10 +106,10 @@ record ProducerMemory(DrawingBuilder drawing, StageContent content, RecordConten
                 : producer.delivery().newest().stream().filter(each -> each.number() > last.number()).toList();
     }
 
-    private List<CardPart> cells(List<SentRecord> records, Ink edge) {
+    private List<CardPart> cells(List<SentRecord> records) {
 double room = CardNote.inner(width);
         List<String> names = records.stream().map(RecordText::onCell).toList();
-        return names.isEmpty() ? List.of() : List.of(new Cells(RecordStrip.of(drawing, names, names.size(), room), edge));
+        return names.isEmpty() ? List.of() : List.of(new Cells(RecordStrip.of(drawing, names, names.size(), room), ink));
     }
 
     /// Records that are in no log.

@@ -149,7 +149,9 @@ record RecordWords(SignLines lines) {
         }
         // A word may reach as far as the middle between its cells and the ticks of the next ones.
         Box cells = lines.at(line, run.from(), run.to());
-        double widest = cells.width() + lines.track().window().pitch() * 0.6;
+        // No ticks are in the line above the cells.
+        double reach = line.bottom() <= lines.track().box().y() ? 0.9 : 0.6;
+        double widest = cells.width() + lines.track().window().pitch() * reach;
         for (String text : List.of(word.text, word.brief)) {
             double needed = Math.max(cells.width(), drawing.pillWidth(text));
             if (needed <= widest && draw(around(cells, needed), text, run)) {

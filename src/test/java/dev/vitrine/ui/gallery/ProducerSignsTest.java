@@ -189,7 +189,7 @@ final class ProducerSignsTest {
         send(4, 0);
         fate(4, -1, RecordFate.State.ACKNOWLEDGED);
 
-        assertThat(texts(Sign.ANSWER)).containsExactly("no answer");
+        assertThat(texts(Sign.ANSWER)).containsExactly("wants no answer");
         assertThat(texts(Sign.TOLD_OFFSET)).singleElement().asString().endsWith("unknown (-1)");
         assertThat(texts(Sign.KEPT)).containsExactly("keeps nothing sent, but not in the log: Cem, Dora");
         assertThat(texts(Sign.LOST)).isEmpty();
