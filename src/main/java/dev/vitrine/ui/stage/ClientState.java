@@ -96,7 +96,7 @@ enum ClientState {
 
     private static ClientState ended(ClientView view, Membership membership, StageOptions options) {
         if (!view.exception().isEmpty()) {
-            boolean isFenced = view.exception().endsWith("ProducerFencedException");
+            boolean isFenced = view.exception().equals("ProducerFencedException");
             return isFenced && options.explains(Term.FENCED_PRODUCER) ? FENCED : FAILED;
         }
         if (view.run().hasCrashed()) {

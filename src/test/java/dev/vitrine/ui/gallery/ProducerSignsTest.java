@@ -167,7 +167,6 @@ final class ProducerSignsTest {
     private void restart() {
         script.end(1, Event.Ending.KILLED);
         script.start(1);
-        script.log(1, "orders", 0, rows.size(), rows.size(), new Event.EpochStart(0, 0));
         script.connect("shop", 1, "java");
     }
 
