@@ -71,6 +71,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.Naming", "what a person types"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
                     Map.entry("ui.stage.CardPart", "words, to break lines"),
+                    Map.entry("ui.stage.ClientState", "Kafka's name of an exception"),
                     Map.entry("ui.stage.ClientSummary", "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.ProducerSummary", "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.RecordNoun", "whether the name of a topic is a plural"),

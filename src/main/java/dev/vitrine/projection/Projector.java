@@ -73,9 +73,9 @@ public final class Projector implements Copyable {
                 deliveries.nodeStarted(e.node());
             }
             case Event.NodePaused e -> {
-nodes.paused(e);
-deliveries.nodePaused(e);
-}
+                nodes.paused(e);
+                deliveries.nodePaused(e);
+            }
             case Event.NodeConfigured e -> {}
             case Event.NodeStopping e -> nodes.stopping(e);
             case Event.NodeEnded e -> {
@@ -120,9 +120,9 @@ deliveries.nodePaused(e);
             case Event.RecordsAppended e -> topics.appended(e);
             case Event.LogTransactionChanged e -> topics.transactionChanged(e);
             case Event.DuplicateBatchReceived e -> {
-topics.duplicateReceived(e);
-deliveries.duplicateReceived(e);
-}
+                topics.duplicateReceived(e);
+                deliveries.duplicateReceived(e);
+            }
             case Event.HighWatermarkMoved e -> topics.highWatermarkMoved(e);
             case Event.LogStartMoved e -> topics.logStartMoved(e);
             case Event.SegmentsChanged e -> topics.segmentsChanged(e);

@@ -62,7 +62,7 @@ public final class LogReadText {
                 record.producerId(),
                 record.control() ? control(record.key()) : null,
                 ids.idOf(record.header(Workload.RUN_HEADER), bytes(record.value())),
- new RecordRow.Place(record.batchOffset(), record.sequence()));
+                new RecordRow.Place(record.batchOffset(), record.sequence()));
     }
 
     private static RecordRow.Control control(@Nullable Payload key) {

@@ -44,7 +44,18 @@ public record RecordRow(
             long producerId,
             @Nullable Control control,
             @Nullable RecordId id) {
-        this(offset, leaderEpoch, timestampMs, key, value, headers, producer, producerId, control, id, null);
+        this(
+                offset,
+                leaderEpoch,
+                timestampMs,
+                key,
+                value,
+                headers,
+                producer,
+                producerId,
+                control,
+                id,
+                null);
     }
 
     /// The kinds of Kafka's control records.

@@ -1,8 +1,5 @@
 package dev.vitrine.projection.snapshot;
 
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.HashMap;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.SentRecord;
 import dev.vitrine.event.TopicPartition;
@@ -15,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Follows the Produce requests of the app's producers, see [Delivery].
 ///
@@ -354,7 +354,7 @@ public final class DeliveriesFold implements Copyable {
                                 List.copyOf(attempts),
                                 Math.max(0, sent - before),
                                 List.copyOf(first),
-List.copyOf(newest.values()),
+                                List.copyOf(newest.values()),
                                 failed > failedBefore);
                 view = made;
             }

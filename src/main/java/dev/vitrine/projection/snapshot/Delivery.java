@@ -16,7 +16,11 @@ import java.util.List;
 /// @param newest the last records of the producer, also of earlier sends; oldest first
 /// @param hasFailed whether the producer gave up a record of this send
 public record Delivery(
-        List<Attempt> attempts, long records, List<SentRecord> first, List<SentRecord> newest, boolean hasFailed) {
+        List<Attempt> attempts,
+        long records,
+        List<SentRecord> first,
+        List<SentRecord> newest,
+        boolean hasFailed) {
     public static final Delivery NONE = new Delivery(List.of(), 0, List.of(), List.of(), false);
 
     public enum Result {
@@ -48,11 +52,22 @@ public record Delivery(
     /// @param leader the other broker that led when this one refused; [#UNKNOWN] for none
     /// @param storedAt the offset at which the broker had the batch already; [#UNKNOWN] for none
     public record Attempt(
-            int node, List<TopicPartition> partitions, Result result, String error, int number, int leader, long storedAt) {
+            int node,
+            List<TopicPartition> partitions,
+            Result result,
+            String error,
+            int number,
+            int leader,
+            long storedAt) {
         public static final int MANY = 3;
         public static final int UNKNOWN = -1;
 
-        public Attempt(int node, List<TopicPartition> partitions, Result result, String error, int number) {
+        public Attempt(
+                int node,
+                List<TopicPartition> partitions,
+                Result result,
+                String error,
+                int number) {
             this(node, partitions, result, error, number, UNKNOWN, UNKNOWN);
         }
 

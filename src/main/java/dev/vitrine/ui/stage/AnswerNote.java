@@ -20,7 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Draws the usual answer where it arrives, beside the producer's card: "stored", "no answer yet",
-/// or with acks=0 "wants no answer". It stays until the next send. A producer with a rate has none, because it would flicker.
+/// or with acks=0 "wants no answer". It stays until the next send. A producer with a rate has none,
+/// because it would flicker.
 final class AnswerNote {
     private static final double AIR = 2;
 
@@ -60,7 +61,8 @@ final class AnswerNote {
         about.add(new Subject.OfClient(producer.name()));
         Shape.Wire first = wires.getFirst();
         boolean isStored = !waits && !getsNone;
-String text = getsNone ? say("wants no answer") : waits ? say("no answer yet") : say("stored");
+        String text =
+                getsNone ? say("wants no answer") : waits ? say("no answer yet") : say("stored");
         double room = lines.leftGap() - 2 * AIR;
         WrappedPill pill = WrappedPill.of(drawing, text, room);
         if (isStored && !pill.isShown()) {

@@ -46,7 +46,9 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
             return;
         }
         List<CellRun<Long>> batches =
-                CellRun.of(cells, BatchBrackets::batchOffset).stream().filter(this::isWanted).toList();
+                CellRun.of(cells, BatchBrackets::batchOffset).stream()
+                        .filter(this::isWanted)
+                        .toList();
         batches.forEach(batch -> draw(line, batch));
         if (!batches.isEmpty()
                 && batches.getLast().to() == lines.log().row().log().logEndOffset()
@@ -80,7 +82,8 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         if (id != null) {
             about.add(new Subject.OfClient(id.producer()));
         }
-        return new SignMeaning(Sign.BATCH, List.copyOf(about), null, ink).at(batch.from(), batch.to());
+        return new SignMeaning(Sign.BATCH, List.copyOf(about), null, ink)
+                .at(batch.from(), batch.to());
     }
 
     /// Of a cell that belongs to a batch.
@@ -96,7 +99,9 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
     private String numbers(CellRun<Long> batch) {
         int first = Objects.requireNonNull(record(batch.from()).place()).sequence();
         int last = Objects.requireNonNull(record(batch.to() - 1).place()).sequence();
-        return first < 0 ? "" : first == last ? grouped(first) : grouped(first) + "–" + grouped(last);
+        return first < 0
+                ? ""
+                : first == last ? grouped(first) : grouped(first) + "–" + grouped(last);
     }
 
     /// The longest first.
@@ -112,7 +117,8 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
 
     /// Numbers are the default. They tell something only beside a producer that has none.
     private boolean isNumberingTheSubject() {
-        return content.left().stream().anyMatch(each -> "off".equals(each.settings().get("idempotence")));
+        return content.left().stream()
+                .anyMatch(each -> "off".equals(each.settings().get("idempotence")));
     }
 
     private void draw(Box line, CellRun<Long> batch) {
@@ -135,9 +141,20 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         texts.stream()
                 .filter(text -> drawing.width(text, TextStyle.STRONG) <= cellsOfIt.width())
                 .findFirst()
-                .ifPresent(text -> drawing.labelCentred(span.centreX(), span.centreY() + 1, text, TextStyle.STRONG, Tint.of(ink), lines.track().on()));
+                .ifPresent(text ->
+                        drawing.labelCentred(
+                                span.centreX(),
+                                span.centreY() + 1,
+                                text,
+                                TextStyle.STRONG,
+                                Tint.of(ink),
+                                lines.track().on()));
         Box box = span.union(lines.track().cell(batch.from()));
-        drawing.sign(lines.log().row().id("batch") + "-" + batch.from(), texts.getFirst(), box, meaning(batch, ink));
+        drawing.sign(
+                lines.log().row().id("batch") + "-" + batch.from(),
+                texts.getFirst(),
+                box,
+                meaning(batch, ink));
     }
 
     /// Says what became of the last batch, if it came a second time.
@@ -153,7 +170,8 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         if (cameAgain(batch)) {
             write(batch, say("no. %s came again: not stored again", numbers), Ink.GOOD_TEXT);
         } else if (numbers.isEmpty()) {
-            if (first.id() != null && same.stream().anyMatch(each -> Objects.equals(each.id(), first.id()))) {
+            if (first.id() != null
+                    && same.stream().anyMatch(each -> Objects.equals(each.id(), first.id()))) {
                 write(batch, say("no number: stored again"), Ink.WARNING_TEXT);
             }
         } else if (!same.isEmpty() && isNumberingTheSubject()) {
@@ -165,7 +183,10 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         ReplicaView log = lines.log().row().log();
         return content.left().stream()
                 .flatMap(each -> each.delivery().attempts().stream())
-                .anyMatch(each -> each.node() == log.node() && each.partitions().contains(log.id()) && each.storedAt() == batch.value());
+                .anyMatch(each ->
+                        each.node() == log.node()
+                                && each.partitions().contains(log.id())
+                                && each.storedAt() == batch.value());
     }
 
     private void write(CellRun<Long> batch, String text, Ink ink) {
@@ -175,7 +196,8 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         if (pill.isShown() && pill.height() <= last.height() + AIR) {
             Box box = pill.at(x, last.centreY() - pill.height() / 2);
             pill.draw(lines.drawing(), box, ink, true);
-            lines.drawing().sign(lines.log().row().id("batch-again"), text, box, meaning(batch, ink));
+            lines.drawing()
+                    .sign(lines.log().row().id("batch-again"), text, box, meaning(batch, ink));
         }
     }
 }

@@ -78,7 +78,8 @@ record ClientSummary(
                 if (detail != ClientDetail.LOW) {
                     parts.addAll(new TransactionWords(drawing, content, view, width).ofProducer());
                 }
-                parts.addAll(new ProducerMemory(drawing, content, contents, view, ink, width).parts());
+                parts.addAll(
+                        new ProducerMemory(drawing, content, contents, view, ink, width).parts());
                 extras.addAll(
                         new ProducerNote(drawing, content, contents, view, ink, width)
                                 .parts(records > 0 || options.refersTo(Sign.NOTE, subject)));
@@ -100,7 +101,8 @@ record ClientSummary(
                 extras);
     }
 
-    private List<CardPart> aboutTransactionsAndWriting(StageClient client, ClientDetail detail, double width) {
+    private List<CardPart> aboutTransactionsAndWriting(
+            StageClient client, ClientDetail detail, double width) {
         ClientView view = client.view();
         StageOptions options = content.options();
         List<CardPart> parts = new ArrayList<>();
@@ -108,9 +110,13 @@ record ClientSummary(
             return parts;
         }
         Ink ink = ClientColours.ink(client);
-        List<Pipeline> own = content.pipelines().stream().filter(each -> each.reader().name().equals(view.name())).toList();
+        List<Pipeline> own =
+                content.pipelines().stream()
+                        .filter(each -> each.reader().name().equals(view.name()))
+                        .toList();
         boolean hasRoom = detail.compareTo(ClientDetail.SHORT) <= 0;
-        if ((own.isEmpty() && hasRoom) || options.refersTo(Sign.ISOLATION, new Subject.OfClient(view.name()))) {
+        if ((own.isEmpty() && hasRoom)
+                || options.refersTo(Sign.ISOLATION, new Subject.OfClient(view.name()))) {
             parts.addAll(new TransactionWords(drawing, content, view, width).ofConsumer(ink));
         }
         if (options.isLesson() || hasRoom) {

@@ -118,8 +118,9 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
             int held = (int) frames.stream().filter(each -> each.to() == node).count();
             if (frames.stream().anyMatch(each -> each.from() == node)) {
                 Attempt last = newestAt(producer.delivery(), node);
-                Attempt answered = new Attempt(node, ids, last.result(), last.error(), last.number());
-all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
+                Attempt answered =
+                        new Attempt(node, ids, last.result(), last.error(), last.number());
+                all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
             } else if (held > 0) {
                 all.add(new Exchange(producer, Kind.REQUEST_HELD, first, held));
             } else if (!ids.isEmpty() && isCut(content, producer.name(), node)) {
@@ -179,7 +180,7 @@ all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
         TopicView topic = content.snapshot().topic(producer.topic());
         Produced totals = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         return topic != null
- && kind != Kind.METADATA
+                && kind != Kind.METADATA
                 && topic.partitions().size() == 1
                 && producer.delivery().records() > 0
                 && (kind != Kind.CUT || totals.pending() > 0)
@@ -190,7 +191,10 @@ all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
     String barrier(StageOptions options) {
         return switch (kind) {
             case CUT -> say("no connection");
-            case REQUEST_HELD -> held > 1 && partitions().size() == 1 && options.explains(Term.BATCH) ? say("%s batches held", held) : say("held");
+            case REQUEST_HELD ->
+                    held > 1 && partitions().size() == 1 && options.explains(Term.BATCH)
+                            ? say("%s batches held", held)
+                            : say("held");
             case REQUEST_LOST -> say("never arrived");
             case UNANSWERED -> say("no answer");
             case ANSWER_HELD -> say("answer held");
@@ -208,7 +212,7 @@ all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
             case WAITING -> say("no answer yet");
             case ANSWER_HELD, ANSWER_LOST -> producer.inApp() ? say("stored") : "";
             case STORED -> stored();
-case METADATA -> say("broker %s leads", attempt.leader());
+            case METADATA -> say("broker %s leads", attempt.leader());
             case CUT, REQUEST_HELD, REQUEST_LOST, UNANSWERED, REFUSED -> "";
         };
     }
@@ -246,9 +250,11 @@ case METADATA -> say("broker %s leads", attempt.leader());
     /// All that its signs belong to.
     Subject[] subjects() {
         return Stream.concat(
-                        Stream.of(new Subject.OfClient(producer.name()), new Subject.OfNode(node())),
- partitions().stream()
-                                .map(id -> new Subject.OfReplica(id.topic(), id.partition(), node())))
+                        Stream.of(
+                                new Subject.OfClient(producer.name()), new Subject.OfNode(node())),
+                        partitions().stream()
+                                .map(id ->
+                                        new Subject.OfReplica(id.topic(), id.partition(), node())))
                 .toArray(Subject[]::new);
     }
 

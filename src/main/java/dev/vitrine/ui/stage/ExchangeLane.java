@@ -153,7 +153,12 @@ final class ExchangeLane {
             boolean asks = kind == Kind.METADATA;
             Ink ink = asks ? answerInk() : Ink.hueText(hue);
             again.draw(drawing, box, ink, false);
-            sign(drawing, asks ? Sign.METADATA : Sign.SENT_AGAIN, again, records == null ? box : box.union(records), ink);
+            sign(
+                    drawing,
+                    asks ? Sign.METADATA : Sign.SENT_AGAIN,
+                    again,
+                    records == null ? box : box.union(records),
+                    ink);
         }
         double top = y + half();
         Box stop = null;

@@ -156,17 +156,28 @@ final class LinkLines {
         Box box = places.reader(pipeline.reader().name());
         for (PartitionUse use : PartitionUse.ofProducer(content, pipeline.writer())) {
             Box card = brokers.card(use.node());
-            if (box == null || card == null || !pipeline.reader().isHere() || !content.isUp(use.node())) {
+            if (box == null
+                    || card == null
+                    || !pipeline.reader().isHere()
+                    || !content.isUp(use.node())) {
                 continue;
             }
             double end = brokers.wireY(use.node(), use.id()) - ABOVE_READERS;
             double y = StageGeometry.clamp(end, box.centreY(), box.bottom() - 12);
             Stroke stroke = new Stroke(USE_WIDTH, hueTint(use.id(), USE_SHARE), Shape.Dash.SOLID);
-            drawing.add(wire(new Key(use.client(), use.node(), false, use.id()), box, y, card, stroke));
+            drawing.add(
+                    wire(new Key(use.client(), use.node(), false, use.id()), box, y, card, stroke));
             LineMarks.arrow(drawing, card.right() + 6, card.right() + 1, end, stroke.tint());
             wires.put(
                     new Key(use.client(), use.node(), true, use.id()),
-                    new Shape.Wire(box.x(), y, card.right(), end, USE_WIDTH, stroke.tint(), stroke.dash()));
+                    new Shape.Wire(
+                            box.x(),
+                            y,
+                            card.right(),
+                            end,
+                            USE_WIDTH,
+                            stroke.tint(),
+                            stroke.dash()));
         }
     }
 

@@ -3,8 +3,8 @@ package dev.vitrine.ui.stage;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.ClientMetadata;
-import dev.vitrine.projection.snapshot.Delivery.Attempt;
 import dev.vitrine.projection.snapshot.Delivery;
+import dev.vitrine.projection.snapshot.Delivery.Attempt;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
@@ -24,7 +24,8 @@ final class MetadataQuestion {
         if (metadata == null
                 || metadata.leaders().size() != 1
                 || metadata.leaders().getFirst().node() < 0
-                || !content.options().refersTo(Sign.METADATA, new Subject.OfClient(producer.name()))) {
+                || !content.options()
+                        .refersTo(Sign.METADATA, new Subject.OfClient(producer.name()))) {
             return Optional.empty();
         }
         ClientMetadata.Leader leader = metadata.leaders().getFirst();
@@ -45,7 +46,15 @@ final class MetadataQuestion {
     /// The line to the leader also carries the records.
     private static Exchange exchange(ClientView producer, int node, ClientMetadata.Leader leader) {
         List<TopicPartition> written = node == leader.node() ? List.of(leader.id()) : List.of();
-        Attempt attempt = new Attempt(node, written, Delivery.Result.STORED, "", 1, leader.node(), Attempt.UNKNOWN);
+        Attempt attempt =
+                new Attempt(
+                        node,
+                        written,
+                        Delivery.Result.STORED,
+                        "",
+                        1,
+                        leader.node(),
+                        Attempt.UNKNOWN);
         return new Exchange(producer, Exchange.Kind.METADATA, attempt, 0);
     }
 }

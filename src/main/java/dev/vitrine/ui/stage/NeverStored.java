@@ -26,7 +26,8 @@ import java.util.List;
 /// have no offset, so they have no cell.
 ///
 /// @param cells those of the log, without truncated ones
-record NeverStored(SignLines lines, StageContent content, RecordContents contents, List<Cell> cells) {
+record NeverStored(
+        SignLines lines, StageContent content, RecordContents contents, List<Cell> cells) {
     /// More records are only counted.
     private static final int NAMES_MAX = 4;
 
@@ -36,7 +37,10 @@ record NeverStored(SignLines lines, StageContent content, RecordContents content
     void draw(Box line) {
         TopicView topic = content.snapshot().topic(lines.log().row().log().id().topic());
         for (ClientView producer : content.left()) {
-            if (producer.asksForNoAnswer() && topic != null && topic.partitions().size() == 1 && producer.topic().equals(topic.name())) {
+            if (producer.asksForNoAnswer()
+                    && topic != null
+                    && topic.partitions().size() == 1
+                    && producer.topic().equals(topic.name())) {
                 List<SentRecord> lost = lastGap(producer);
                 if (!lost.isEmpty()) {
                     draw(line, producer, lost);
@@ -61,22 +65,47 @@ record NeverStored(SignLines lines, StageContent content, RecordContents content
 
     private void draw(Box line, ClientView producer, List<SentRecord> lost) {
         RecordId before = new RecordId(producer.name(), lost.getFirst().number() - 1);
-        Cell last = cells.stream().filter(cell -> cell.record() instanceof RecordRow row && before.equals(row.id())).findFirst().orElse(null);
+        Cell last =
+                cells.stream()
+                        .filter(cell ->
+                                cell.record() instanceof RecordRow row && before.equals(row.id()))
+                        .findFirst()
+                        .orElse(null);
         if (last == null) {
             return;
         }
         String names = String.join(", ", lost.stream().map(RecordText::onCell).toList());
-        String text = lost.size() <= NAMES_MAX ? say("lost: %s", names) : say("%s lost", grouped(lost.size()));
+        String text =
+                lost.size() <= NAMES_MAX
+                        ? say("lost: %s", names)
+                        : say("%s lost", grouped(lost.size()));
         DrawingBuilder drawing = lines.drawing();
         Box cell = lines.track().cell(last.offset());
         double x = cell.right() + RecordMeasures.GAP / 2;
         double width = drawing.pillWidth(text);
         Box words = SignLines.in(line, Math.min(x - LEAD, line.right() - width), width);
         if (lines.take(words)) {
-            drawing.add(new Shape.Line(x, cell.y(), x, words.centreY(), RecordMeasures.GAP, Tint.of(Ink.DANGER)));
+            drawing.add(
+                    new Shape.Line(
+                            x,
+                            cell.y(),
+                            x,
+                            words.centreY(),
+                            RecordMeasures.GAP,
+                            Tint.of(Ink.DANGER)));
             drawing.pill(words.centreX(), words.centreY(), text, Ink.DANGER_TEXT, true);
-            SignMeaning meaning = SignMeaning.of(Sign.LOST, Ink.DANGER_TEXT, lines.replica(), new Subject.OfClient(producer.name()));
-            lines.describe(lines.log().row().id("never-stored-" + producer.name()), text, text, words, meaning);
+            SignMeaning meaning =
+                    SignMeaning.of(
+                            Sign.LOST,
+                            Ink.DANGER_TEXT,
+                            lines.replica(),
+                            new Subject.OfClient(producer.name()));
+            lines.describe(
+                    lines.log().row().id("never-stored-" + producer.name()),
+                    text,
+                    text,
+                    words,
+                    meaning);
         }
     }
 }

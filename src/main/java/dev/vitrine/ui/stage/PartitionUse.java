@@ -61,8 +61,8 @@ record PartitionUse(String client, boolean writes, TopicPartition id, int node) 
         return leader(content, id);
     }
 
-    /// The partitions that the producer has written to: for a topic's only producer all that have records. Where there is only one partition, the
-    /// producer can only write to that one.
+    /// The partitions that the producer has written to: for a topic's only producer all that have
+    /// records. Where there is only one partition, the producer can only write to that one.
     private static Set<TopicPartition> written(StageContent content, ClientView producer) {
         Set<TopicPartition> written = new TreeSet<>();
         producer.links().forEach(link -> written.addAll(link.produced()));
@@ -72,8 +72,10 @@ record PartitionUse(String client, boolean writes, TopicPartition id, int node) 
             Produced results = producer.produced();
             boolean isAlone =
                     content.snapshot().clients().stream()
-                            .filter(each -> each.produces() && each.topics().contains(topic.name()))
-                            .count() == 1;
+                                    .filter(each ->
+                                            each.produces() && each.topics().contains(topic.name()))
+                                    .count()
+                            == 1;
             boolean hasSent = results != null && results.sent() > 0 && isAlone;
             for (PartitionView each : topic.partitions()) {
                 boolean hasRecords = each.logs().stream().anyMatch(log -> log.logEndOffset() > 0);

@@ -2,8 +2,8 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.NumberFormats;

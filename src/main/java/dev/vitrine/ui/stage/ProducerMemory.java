@@ -34,7 +34,13 @@ import java.util.Map;
 /// it.
 ///
 /// @param width of the notes
-record ProducerMemory(DrawingBuilder drawing, StageContent content, RecordContents contents, ClientView producer, Ink ink, double width) {
+record ProducerMemory(
+        DrawingBuilder drawing,
+        StageContent content,
+        RecordContents contents,
+        ClientView producer,
+        Ink ink,
+        double width) {
     List<CardPart> parts() {
         Produced totals = producer.produced();
         List<CardPart> parts = new ArrayList<>();
@@ -76,7 +82,9 @@ record ProducerMemory(DrawingBuilder drawing, StageContent content, RecordConten
             List<CardPart> lines = strong(say("keeps in memory:"));
             List<SentRecord> open =
                     producer.delivery().newest().stream()
-                            .filter(each -> !(fate(each.number()) instanceof RecordFate fate) || fate.state() == RecordFate.State.SENT)
+                            .filter(each ->
+                                    !(fate(each.number()) instanceof RecordFate fate)
+                                            || fate.state() == RecordFate.State.SENT)
                             .toList();
             lines.addAll(cells(open));
             return lines;
@@ -91,7 +99,8 @@ record ProducerMemory(DrawingBuilder drawing, StageContent content, RecordConten
         return lines;
     }
 
-    /// The records after the last one in the log, if that is its own and the topic has no other log.
+    /// The records after the last one in the log, if that is its own and the topic has no other
+    /// log.
     private List<SentRecord> afterTheLog() {
         TopicView topic = content.snapshot().topic(producer.topic());
         if (topic == null || topic.partitions().size() != 1) {
@@ -103,13 +112,17 @@ record ProducerMemory(DrawingBuilder drawing, StageContent content, RecordConten
         RecordId last = row == null ? null : row.id();
         return last == null || !last.producer().equals(producer.name())
                 ? List.of()
-                : producer.delivery().newest().stream().filter(each -> each.number() > last.number()).toList();
+                : producer.delivery().newest().stream()
+                        .filter(each -> each.number() > last.number())
+                        .toList();
     }
 
     private List<CardPart> cells(List<SentRecord> records) {
-double room = CardNote.inner(width);
+        double room = CardNote.inner(width);
         List<String> names = records.stream().map(RecordText::onCell).toList();
-        return names.isEmpty() ? List.of() : List.of(new Cells(RecordStrip.of(drawing, names, names.size(), room), ink));
+        return names.isEmpty()
+                ? List.of()
+                : List.of(new Cells(RecordStrip.of(drawing, names, names.size(), room), ink));
     }
 
     /// Records that are in no log.
@@ -133,11 +146,13 @@ double room = CardNote.inner(width);
     }
 
     private List<CardPart> plain(String text) {
-        return CardPart.Line.wrapped(drawing, text, TextStyle.BODY, Ink.TEXT, CardNote.inner(width));
+        return CardPart.Line.wrapped(
+                drawing, text, TextStyle.BODY, Ink.TEXT, CardNote.inner(width));
     }
 
     private List<CardPart> strong(String text) {
-        return CardPart.Line.wrapped(drawing, text, TextStyle.NAME, Ink.TEXT, CardNote.inner(width));
+        return CardPart.Line.wrapped(
+                drawing, text, TextStyle.NAME, Ink.TEXT, CardNote.inner(width));
     }
 
     private CardPart note(Sign sign, List<CardPart> lines) {

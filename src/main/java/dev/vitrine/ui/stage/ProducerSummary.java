@@ -3,7 +3,6 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
-import dev.vitrine.ui.model.Forms;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -12,6 +11,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.ArrayList;

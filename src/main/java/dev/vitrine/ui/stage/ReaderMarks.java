@@ -208,7 +208,7 @@ final class ReaderMarks {
                         .map(reader -> new Readings(reader, cells))
                         .toList();
         if (isHeldBack(log.row().log()) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
-            lastStableOffset(lines, lines.below(groups.size()));
+            lastStableOffset(lines, lines.below(Math.max(1, groups.size())));
         }
         RecordWords words = new RecordWords(lines);
         Box above = lines.above();
@@ -276,7 +276,8 @@ final class ReaderMarks {
         return options.explains(Term.COMMITTED_OFFSET)
                 && (content.snapshot().transactions().isEmpty()
                         || options.references().isEmpty()
-                        || options.refersTo(reader.meaning(Sign.COMMITTED, reader.ink(), lines.replica())));
+                        || options.refersTo(
+                                reader.meaning(Sign.COMMITTED, reader.ink(), lines.replica())));
     }
 
     private static void lastStableOffset(SignLines lines, Box line) {

@@ -61,11 +61,9 @@ enum ReaderRoom {
     /// words at aborted records and duplicates.
     static int lines(StageContent content) {
         int lines = 1;
-        if (!content.groups().isEmpty()) {
-            for (PartitionView partition : content.partitions()) {
-                int held = ReaderMarks.isHeldBack(partition.log(partition.leader())) ? 1 : 0;
-                lines = Math.max(lines, held + groups(content, partition.id()));
-            }
+        for (PartitionView partition : content.partitions()) {
+            int held = ReaderMarks.isHeldBack(partition.log(partition.leader())) ? 1 : 0;
+            lines = Math.max(lines, held + Math.max(1, groups(content, partition.id())));
         }
         return lines;
     }

@@ -81,10 +81,15 @@ record RecordStrip(List<String> texts, List<Double> widths) {
 
     Box drawOutlines(DrawingBuilder drawing, double left, double centreY, Ink edge, Ink letters) {
         Tint on = Tint.of(Ink.CARD);
-        return each(left, centreY, (box, text) -> {
-            drawing.add(new Shape.Plate(box, RADIUS, on, Tint.of(edge), EDGE, Shape.Dash.DASHED));
-            write(drawing, box, text, letters, on);
-        });
+        return each(
+                left,
+                centreY,
+                (box, text) -> {
+                    drawing.add(
+                            new Shape.Plate(
+                                    box, RADIUS, on, Tint.of(edge), EDGE, Shape.Dash.DASHED));
+                    write(drawing, box, text, letters, on);
+                });
     }
 
     /// @return the box of all cells

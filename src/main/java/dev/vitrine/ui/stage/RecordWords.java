@@ -65,20 +65,36 @@ record RecordWords(SignLines lines) {
         Word word =
                 switch (part) {
                     case NONE -> null;
-                    case ABORTED -> word(part, Sign.ABORTED, Ink.MUTED, say("aborted"), say("aborted"));
-                    case OPEN -> word(part, Sign.TRANSACTION, Ink.ACCENT, say("open transaction"), say("open"));
-                    case COMMITTED -> word(part, Sign.TRANSACTION, Ink.GOOD_TEXT, say("committed transaction"), say("committed"));
-                    case COMMIT_MARKER, ABORT_MARKER -> word(part, Sign.MARKER, Ink.TEXT, say("marker"), say("marker"));
+                    case ABORTED ->
+                            word(part, Sign.ABORTED, Ink.MUTED, say("aborted"), say("aborted"));
+                    case OPEN ->
+                            word(
+                                    part,
+                                    Sign.TRANSACTION,
+                                    Ink.ACCENT,
+                                    say("open transaction"),
+                                    say("open"));
+                    case COMMITTED ->
+                            word(
+                                    part,
+                                    Sign.TRANSACTION,
+                                    Ink.GOOD_TEXT,
+                                    say("committed transaction"),
+                                    say("committed"));
+                    case COMMIT_MARKER, ABORT_MARKER ->
+                            word(part, Sign.MARKER, Ink.TEXT, say("marker"), say("marker"));
                 };
         return word != null && (part.isWithheld() || options.refersTo(word.meaning)) ? word : null;
     }
 
     private Word word(TransactionPart part, Sign sign, Ink ink, String text, String brief) {
-        return new Word(sign.word(), text, brief, part.text(), SignMeaning.of(sign, ink, lines.replica()));
+        return new Word(
+                sign.word(), text, brief, part.text(), SignMeaning.of(sign, ink, lines.replica()));
     }
 
     /// A word for a record that has changed places with another one of its producer.
-    private @Nullable Word overtaken(Cell cell, RecordId id, List<Cell> cells, StageOptions options) {
+    private @Nullable Word overtaken(
+            Cell cell, RecordId id, List<Cell> cells, StageOptions options) {
         SignMeaning meaning = SignMeaning.of(Sign.OVERTAKEN, Ink.DANGER_TEXT, lines.replica());
         if (!options.refersTo(meaning)) {
             return null;
@@ -90,7 +106,8 @@ record RecordWords(SignLines lines) {
                     && its.producer().equals(id.producer())
                     && (isAhead ? its.number() < id.number() : its.number() > id.number())) {
                 String text = isAhead ? say("sent later") : say("sent earlier");
-                return new Word("overtaken", text, isAhead ? say("later") : say("earlier"), text, meaning);
+                return new Word(
+                        "overtaken", text, isAhead ? say("later") : say("earlier"), text, meaning);
             }
         }
         return null;
@@ -118,7 +135,9 @@ record RecordWords(SignLines lines) {
                     say("Read more than once by %s", group),
                     reader.meaning(Sign.TWICE, Ink.DANGER_TEXT, lines.replica()));
         }
-        if (cell.part() == TransactionPart.ABORTED && reader.skipsAborted() && cell.offset() < readings.next()) {
+        if (cell.part() == TransactionPart.ABORTED
+                && reader.skipsAborted()
+                && cell.offset() < readings.next()) {
             return new Word(
                     "left-out-" + group,
                     say("not read"),

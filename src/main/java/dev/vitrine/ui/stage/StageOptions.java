@@ -1,6 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;

@@ -19,8 +19,10 @@ import java.util.List;
 /// consumer which records it reads.
 ///
 /// @param width of the words
-record TransactionWords(DrawingBuilder drawing, StageContent content, ClientView client, double width) {
-    /// Nothing for a producer that a newer one has replaced: the transactions are no longer its own.
+record TransactionWords(
+        DrawingBuilder drawing, StageContent content, ClientView client, double width) {
+    /// Nothing for a producer that a newer one has replaced: the transactions are no longer its
+    /// own.
     List<CardPart> ofProducer() {
         String id = client.settings().get(Forms.TRANSACTIONAL_ID);
         for (TransactionView each : content.snapshot().transactions()) {
@@ -30,8 +32,10 @@ record TransactionWords(DrawingBuilder drawing, StageContent content, ClientView
                 return switch (each.state()) {
                     case EMPTY -> List.of();
                     case ONGOING -> pill(say("open transaction"), say("open"), Ink.ACCENT);
-                    case PREPARE_COMMIT, COMPLETE_COMMIT -> pill(say("has committed"), say("committed"), Ink.GOOD_TEXT);
-                    case PREPARE_ABORT, COMPLETE_ABORT -> pill(say("transaction aborted"), say("aborted"), Ink.MUTED);
+                    case PREPARE_COMMIT, COMPLETE_COMMIT ->
+                            pill(say("has committed"), say("committed"), Ink.GOOD_TEXT);
+                    case PREPARE_ABORT, COMPLETE_ABORT ->
+                            pill(say("transaction aborted"), say("aborted"), Ink.MUTED);
                 };
             }
         }
@@ -40,8 +44,11 @@ record TransactionWords(DrawingBuilder drawing, StageContent content, ClientView
 
     private List<CardPart> pill(String whole, String brief, Ink ink) {
         String text = drawing.pillWidth(whole) <= width ? whole : brief;
-        SignMeaning meaning = SignMeaning.of(Sign.TRANSACTION, ink, new Subject.OfClient(client.name()));
-        return List.of(new CardPart.Pill(CardBadge.pill("transaction-" + client.name(), text, true, meaning)));
+        SignMeaning meaning =
+                SignMeaning.of(Sign.TRANSACTION, ink, new Subject.OfClient(client.name()));
+        return List.of(
+                new CardPart.Pill(
+                        CardBadge.pill("transaction-" + client.name(), text, true, meaning)));
     }
 
     /// Only for a consumer that was told which to read.
@@ -50,9 +57,15 @@ record TransactionWords(DrawingBuilder drawing, StageContent content, ClientView
         if (level == null || !content.options().explains(Term.READ_COMMITTED)) {
             return List.of();
         }
-        String text = level.equals(Forms.ISOLATIONS.getLast()) ? say("reads only committed") : say("reads everything");
-        List<CardPart> lines = CardPart.Line.wrapped(drawing, text, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
-        SignMeaning meaning = SignMeaning.of(Sign.ISOLATION, ink, new Subject.OfClient(client.name()));
+        String text =
+                level.equals(Forms.ISOLATIONS.getLast())
+                        ? say("reads only committed")
+                        : say("reads everything");
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, text, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
+        SignMeaning meaning =
+                SignMeaning.of(Sign.ISOLATION, ink, new Subject.OfClient(client.name()));
         return List.of(new CardNote("isolation-" + client.name(), lines, false, meaning));
     }
 }

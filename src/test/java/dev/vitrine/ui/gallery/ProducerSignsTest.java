@@ -95,13 +95,38 @@ final class ProducerSignsTest {
 
     private void send(int sent, int pending) {
         List<SentRecord> all =
-                Stream.iterate(1, n -> n + 1).limit(sent).map(n -> new SentRecord(n, "", NAMES.get(n - 1))).toList();
-        script.emit(new Event.ProducerProgressed(Event.OUTSIDE, script.nowMs(), "shop", sent, sent - pending, 0, pending, all));
+                Stream.iterate(1, n -> n + 1)
+                        .limit(sent)
+                        .map(n -> new SentRecord(n, "", NAMES.get(n - 1)))
+                        .toList();
+        script.emit(
+                new Event.ProducerProgressed(
+                        Event.OUTSIDE,
+                        script.nowMs(),
+                        "shop",
+                        sent,
+                        sent - pending,
+                        0,
+                        pending,
+                        all));
     }
 
     private void fate(long number, long offset, RecordFate.State state) {
         RecordId id = new RecordId("shop", number);
-        fates.put(number, new RecordFate(id, "orders", null, 0, offset, state, "", 1, 0, true, RecordFate.Trace.NONE));
+        fates.put(
+                number,
+                new RecordFate(
+                        id,
+                        "orders",
+                        null,
+                        0,
+                        offset,
+                        state,
+                        "",
+                        1,
+                        0,
+                        true,
+                        RecordFate.Trace.NONE));
     }
 
     private void request() {
@@ -111,11 +136,23 @@ final class ProducerSignsTest {
 
     private Drawing draw(Sign... named) {
         List<Reference> references =
-                Stream.of(named).map(sign -> new Reference("", "", "", true, "", sign, List.of(), null)).toList();
+                Stream.of(named)
+                        .map(sign -> new Reference("", "", "", true, "", sign, List.of(), null))
+                        .toList();
         StageLayout stage = new StageLayout();
-        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of(), Links.CLEAR, references, null));
+        stage.setOptions(
+                new StageOptions(
+                        true, EnumSet.allOf(Term.class), List.of(), Links.CLEAR, references, null));
         stage.setContents(contents);
-        DrawingInput input = new DrawingInput(script.snapshot(), script.nowMs(), WIDTH, HEIGHT, 0, null, Theme.LIGHT.palette());
+        DrawingInput input =
+                new DrawingInput(
+                        script.snapshot(),
+                        script.nowMs(),
+                        WIDTH,
+                        HEIGHT,
+                        0,
+                        null,
+                        Theme.LIGHT.palette());
         Drawing drawing = Fx.on(() -> stage.draw(input, new FontMeasure()));
         assertThat(LayoutFaults.of(drawing, WIDTH, HEIGHT, 1)).isEmpty();
         return drawing;
@@ -160,7 +197,9 @@ final class ProducerSignsTest {
         script.emit(new Event.DuplicateBatchReceived(1, script.nowMs(), "orders", 0, 2, 2));
         script.answer("shop", 1, "Produce", "NONE");
 
-        assertThat(texts(Sign.BATCH)).containsExactly("batch no. 0–1", "batch no. 2", "no. 2 came again: not stored again");
+        assertThat(texts(Sign.BATCH))
+                .containsExactly(
+                        "batch no. 0–1", "batch no. 2", "no. 2 came again: not stored again");
         assertThat(texts(Sign.ANSWER)).containsExactly("had it already");
     }
 
@@ -178,7 +217,8 @@ final class ProducerSignsTest {
         store(false, 2, 3);
 
         assertThat(texts(Sign.BATCH)).hasSize(3).containsOnly("batch, no number");
-        assertThat(texts(Sign.OVERTAKEN)).containsExactly("sent later", "sent earlier");
+        assertThat(texts(Sign.OVERTAKEN))
+                .containsExactly("sent later", "sent later", "sent earlier", "sent earlier");
     }
 
     @Test
@@ -190,7 +230,8 @@ final class ProducerSignsTest {
 
         assertThat(texts(Sign.ANSWER)).containsExactly("wants no answer");
         assertThat(texts(Sign.TOLD_OFFSET)).singleElement().asString().endsWith("unknown (-1)");
-        assertThat(texts(Sign.KEPT)).containsExactly("keeps nothing sent, but not in the log: Cem, Dora");
+        assertThat(texts(Sign.KEPT))
+                .containsExactly("keeps nothing sent, but not in the log: Cem, Dora");
         assertThat(texts(Sign.LOST)).isEmpty();
 
         fate(3, -1, RecordFate.State.LOST);
@@ -219,7 +260,15 @@ final class ProducerSignsTest {
         shop(Map.of());
         script.ask("shop", 1, "Metadata", "");
         script.answer("shop", 1, "Metadata", "NONE");
-        script.emit(new Event.ClientBelieved(Event.OUTSIDE, script.nowMs(), "shop", Map.of("orders", List.of(1)), Map.of(), "", -1));
+        script.emit(
+                new Event.ClientBelieved(
+                        Event.OUTSIDE,
+                        script.nowMs(),
+                        "shop",
+                        Map.of("orders", List.of(1)),
+                        Map.of(),
+                        "",
+                        -1));
 
         assertThat(texts(Sign.METADATA, draw())).isEmpty();
         assertThat(texts(Sign.METADATA)).containsExactly("asks: who leads?");
@@ -229,7 +278,9 @@ final class ProducerSignsTest {
     private void transaction(LogTransaction now, TransactionState state) {
         contents = new CannedRecords().in(now, 0, 1, 2);
         script.emit(new Event.LogTransactionChanged(1, script.nowMs(), "orders", 0, now));
-        script.emit(new Event.TransactionChanged(1, script.nowMs(), "till", 7, 0, state, Map.of(), Reason.NONE));
+        script.emit(
+                new Event.TransactionChanged(
+                        1, script.nowMs(), "till", 7, 0, state, Map.of(), Reason.NONE));
     }
 
     @Test
@@ -238,12 +289,14 @@ final class ProducerSignsTest {
         script.consumer("bank", "orders", "", Map.of("isolation.level", "read_committed"));
         script.grow("orders", 0, 2);
         transaction(new LogTransaction(7, 0, LogTransaction.OPEN, false), TransactionState.ONGOING);
-        assertThat(texts(Sign.TRANSACTION, draw())).containsExactly("open transaction", "open transaction");
+        assertThat(texts(Sign.TRANSACTION, draw()))
+                .containsExactly("open transaction", "open transaction");
         assertThat(texts(Sign.ISOLATION, draw())).containsExactly("reads only committed");
 
         script.grow("orders", 0, 1);
         transaction(new LogTransaction(7, 0, 2, true), TransactionState.COMPLETE_COMMIT);
-        assertThat(texts(Sign.TRANSACTION)).containsExactly("committed transaction", "has committed");
+        assertThat(texts(Sign.TRANSACTION))
+                .containsExactly("committed transaction", "has committed");
         assertThat(texts(Sign.MARKER)).containsExactly("marker");
     }
 
