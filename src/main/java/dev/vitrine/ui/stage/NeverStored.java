@@ -8,7 +8,6 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
@@ -67,8 +66,7 @@ record NeverStored(
         RecordId before = new RecordId(producer.name(), lost.getFirst().number() - 1);
         Cell last =
                 cells.stream()
-                        .filter(cell ->
-                                cell.record() instanceof RecordRow row && before.equals(row.id()))
+                        .filter(cell -> cell.record() != null && before.equals(cell.record().id()))
                         .findFirst()
                         .orElse(null);
         if (last == null) {

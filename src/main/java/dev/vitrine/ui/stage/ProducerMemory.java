@@ -77,15 +77,16 @@ record ProducerMemory(
         return contents.fate(new RecordId(producer.name(), number));
     }
 
+    private boolean isPending(SentRecord record) {
+        RecordFate fate = fate(record.number());
+        return fate == null || fate.state() == RecordFate.State.SENT;
+    }
+
     private List<CardPart> kept(Produced totals) {
         if (totals.pending() > 0) {
             List<CardPart> lines = strong(say("keeps in memory:"));
             List<SentRecord> open =
-                    producer.delivery().newest().stream()
-                            .filter(each ->
-                                    !(fate(each.number()) instanceof RecordFate fate)
-                                            || fate.state() == RecordFate.State.SENT)
-                            .toList();
+                    producer.delivery().newest().stream().filter(this::isPending).toList();
             lines.addAll(cells(open));
             return lines;
         }
