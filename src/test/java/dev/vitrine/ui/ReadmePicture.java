@@ -84,7 +84,7 @@ final class ReadmePicture {
         open.robot.type(KeyCode.SPACE);
         Await.until("the turn", () -> lesson.promptProperty().get() == Prompt.TURN);
         Fx.on(() -> {
-            open.window().layout().flow().setSlowdown(1);
+            open.window().layout().flow().setSlowdown(2);
             return true;
         });
     }

@@ -44,8 +44,8 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
         long offset = last.after().offset();
         double x = window.edge(offset);
         for (String text : texts(last)) {
-            double width = GAP + lines.drawing().width(text, TextStyle.STRONG);
-            for (double left : List.of(x, x - width)) {
+            double width = lines.drawing().width(text, TextStyle.STRONG);
+            for (double left : List.of(x + GAP, x - GAP - width)) {
                 Box box = SignLines.in(line, left, width);
                 if (lines.take(box)) {
                     paint(text, box, offset);
@@ -90,8 +90,7 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
                         : List.of(cells.bottom(), box.bottom());
         DrawingBuilder drawing = lines.drawing();
         drawing.add(new Shape.Path(List.of(x, x), ys, WIDTH, Tint.of(ink), Shape.Dash.DASHED));
-        double left = box.x() < x ? box.x() : x + GAP;
-        drawing.label(left, box.centreY(), text, TextStyle.STRONG, ink, lines.track().on());
+        drawing.label(box.x(), box.centreY(), text, TextStyle.STRONG, ink, lines.track().on());
         lines.describe(
                 lines.log().row().id("continued-" + reader.group().name()),
                 text,

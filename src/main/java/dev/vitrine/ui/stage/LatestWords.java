@@ -1,5 +1,11 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.ui.theme.Tint;
+
+import dev.vitrine.ui.draw.TextStyle;
+
+import dev.vitrine.ui.draw.Shape;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -15,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Writes "latest" below the latest record of each key of a compacted log, while a text refers to
-/// that.
+/// that. Neighbours share the word.
 record LatestWords(SignLines lines) {
     /// @param cells those of the log, without truncated ones
     void draw(Box line, List<Cell> cells, StageOptions options) {
@@ -27,20 +33,26 @@ record LatestWords(SignLines lines) {
         String text = say("latest");
         DrawingBuilder drawing = lines.drawing();
         double width = drawing.pillWidth(text);
-        for (Cell cell : cells) {
-            long offset = cell.offset();
-            boolean isLatest =
-                    cell.state() == RecordState.COMMITTED
-                            && cell.record() != null
-                            && !cell.part().isMarker()
-                            && cell.part() != TransactionPart.ABORTED
-                            && !outOfDate.contains(offset);
-            Box box = SignLines.in(line, lines.track().cell(offset).centreX() - width / 2, width);
-            if (isLatest && lines.take(box)) {
-                drawing.pill(box.centreX(), box.centreY(), text, meaning.ink(), true);
-                String id = lines.log().row().id("latest") + "-" + offset;
-                drawing.sign(id, text, box, meaning.at(offset, offset + 1));
+        for (CellRun<String> run : CellRun.of(cells, cell -> isLatest(cell, outOfDate) ? text : null)) {
+            Box span = lines.at(line, run.from(), run.to());
+            double wide = Math.max(width, span.width());
+            Box box = SignLines.in(line, Math.rint(span.centreX() - wide / 2), wide);
+            if (lines.take(box)) {
+                Tint fill = Tint.of(meaning.ink());
+                drawing.add(new Shape.Plate(box, box.height() / 2, fill, null, 0, Shape.Dash.SOLID));
+                drawing.labelCentred(
+                        box.centreX(), box.centreY(), text, TextStyle.STRONG, Tint.of(Ink.CARD), fill);
+                String id = lines.log().row().id("latest") + "-" + run.from();
+                drawing.sign(id, text, box, meaning.at(run.from(), run.to()));
             }
         }
+    }
+
+    private static boolean isLatest(Cell cell, Set<Long> outOfDate) {
+        return cell.state() == RecordState.COMMITTED
+                && cell.record() != null
+                && !cell.part().isMarker()
+                && cell.part() != TransactionPart.ABORTED
+                && !outOfDate.contains(cell.offset());
     }
 }

@@ -136,8 +136,9 @@ record ProducerNote(
                 gauges.add(new PartitionGauge(id, content.hue(id), before + size, limit));
             }
         }
-        String rule =
-                say("No key: it picks a partition anew after %s", PartitionGauge.kilobytes(limit));
+        // The number and its unit stay on one line.
+        String amount = PartitionGauge.kilobytes(limit).replace(' ', '\u00a0');
+        String rule = say("No key: it picks a partition anew after %s", amount);
         List<CardPart> lines =
                 CardPart.Line.wrapped(
                         drawing, rule, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));

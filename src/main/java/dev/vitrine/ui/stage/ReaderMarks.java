@@ -216,10 +216,19 @@ final class ReaderMarks {
         words.ofLog(ofLog, cells, content.options(), contents);
         new NeverStored(lines, content, contents, cells).draw(lines.below(0));
         new BatchBrackets(lines, content, cells).draw(lines.below(0));
+        boolean knowsCommits = content.options().explains(Term.COMMITTED_OFFSET);
+        List<ContinuedMark> withoutPlace = new ArrayList<>();
+        for (Readings group : groups) {
+            ContinuedMark mark = new ContinuedMark(lines, group, knowsCommits);
+            if (!mark.below()) {
+                withoutPlace.add(mark);
+            }
+        }
         for (int i = 0; i < groups.size(); i++) {
             words.ofGroup(lines.below(i), groups.get(i));
             draw(lines, lines.below(i), groups.get(i), groups.size() > 1);
         }
+        withoutPlace.forEach(ContinuedMark::above);
         Box free = groups.isEmpty() ? lines.below(0) : lines.spare();
         if (free != null) {
             new SizeRuler(lines, content).draw(free);
@@ -233,8 +242,6 @@ final class ReaderMarks {
         ReadTicks ticks = new ReadTicks(lines, line, readings);
         ticks.want();
         PositionMarks marks = new PositionMarks(lines, line, readings);
-        ContinuedMark continued = new ContinuedMark(lines, readings, hasFlag);
-        boolean hasContinued = continued.below();
         WaitingBrackets brackets = new WaitingBrackets(lines, line, readings);
         CommittedFlags flags = new CommittedFlags(lines, isOneOfSeveral, content.options());
         // Without an owner nobody reads next, and the flag says where the next owner starts.
@@ -262,9 +269,6 @@ final class ReaderMarks {
                 marks.nextAt(flag);
             }
             brackets.draw(content.options(), position);
-        }
-        if (!hasContinued) {
-            continued.above();
         }
         ticks.draw();
     }

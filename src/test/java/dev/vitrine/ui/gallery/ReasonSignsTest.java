@@ -99,9 +99,7 @@ class ReasonSignsTest {
         assertThat(signs(Sign.LATEST)).isEmpty();
 
         referTo(Sign.LATEST);
-        assertThat(offsets(Sign.LATEST))
-                .extracting(Range::from)
-                .containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(offsets(Sign.LATEST)).containsExactly(new Range(1, 6));
     }
 
     @Test
