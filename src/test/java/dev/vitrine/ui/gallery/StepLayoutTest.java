@@ -188,7 +188,7 @@ final class StepLayoutTest {
                    {"title": "One", "steps": [
                      {"narrate": "The [shop](shop) is there."},
                      {"narrate": "Look at [the orders](orders).",
-                      "act": [{"send": {"producer": "till", "records": 1}}, {"stop": "shop"}]},
+                      "act": [{"send": {"producer": "till", "records": 1}}, {"stopClient": "shop"}]},
                      {"narrate": "The [bills](bills) wait.",
                       "act": [{"fault": "hold PRODUCE clients->leader(bills-0)"}]}]},
                    {"title": "Two", "steps": [{"narrate": "All [are closed](state)."}]}]}
