@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /// A half transparent plate covers the stage, and what the step points at is drawn above it. The
 /// other shapes stay as they are, so a change on the stage repaints only its own area.
 record Dimming(List<Box> bright, List<Shape> grounds) {
-    private static final double SHARE = 0.55;
+    /// More would make dimmed words hard to read in the dark theme.
+    private static final double SHARE = 0.35;
 
     /// How far shapes may reach out of the card or the row to which they belong.
     private static final double REACH = 6;

@@ -129,7 +129,14 @@ final class MovingShapes {
     }
 
     private static Key key(Shape shape, List<DrawnElement> owners) {
-        Box box = shape instanceof Shape.Label label ? label.box() : shape.bounds();
+        Box box =
+                switch (shape) {
+                    case Shape.Label label -> label.box();
+                    // The line of a mark reaches out of its row. One end is enough to find that.
+                    case Shape.Line line ->
+                            Box.around(line.x2(), line.y2(), line.x2(), line.y2(), 2 * REACH);
+                    default -> shape.bounds();
+                };
         DrawnElement owner =
                 owners.stream()
                         .filter(each -> each.bounds().inset(-REACH).contains(box))
@@ -141,7 +148,7 @@ final class MovingShapes {
                     case Shape.Plate it when owner != null && it.box().equals(owner.bounds()) ->
                             look();
                     case Shape.Plate it -> look(it.fill(), it.edge(), it.dash());
-                    case Shape.Label it -> look(it.text());
+                    case Shape.Label it -> look(it.text(), it.tint());
                     case Shape.Cells it -> look(it.look(), it.count());
                     case Shape.Line it -> look(it.tint());
                     case Shape.Path it -> look(it.tint(), it.xs().size());
