@@ -52,7 +52,22 @@ public enum Sign {
     NOBODY_READS("the partitions that no member of a group reads"),
     NOTE("what a producer believes: the leader, or the partition of each key"),
     NAME_TAG("a group.instance.id or transactional.id"),
-    REPLICA_LIST("the list of a partition's replicas");
+    REPLICA_LIST("the list of a partition's replicas"),
+    NO_REPLICA("the words on a broker without any replica"),
+    ONLY_REPLICA("the words at a topic that has only one replica"),
+    RACK("the rack of a broker"),
+    READS_FROM("the rack that a consumer names, and the broker that it reads from"),
+    MAJORITY("the frame around the controllers"),
+    ACTIVE_CONTROLLER("the word that marks the active controller"),
+    STANDBY("the word that marks the other controllers"),
+    WAITING_CHANGE("a new topic, leader or ISR that waits for a majority of the controllers"),
+    BOOTSTRAP_SERVER("the words on the broker whose address a producer started with"),
+    ADDRESSES("the first address of a producer, and the leaders that it has learnt"),
+    ADVERTISED_ADDRESS("whether a broker tells clients its right address"),
+    TOPIC_NAME("the topic that a producer sends to, and whether it exists"),
+    NEW_TOPIC("who has created a topic"),
+    UNREAD_TOPIC("the words at a topic without a consumer"),
+    AUTO_CREATE("whether a broker creates topics by itself");
 
     private final String meaning;
 

@@ -1,5 +1,7 @@
 package dev.vitrine.projection;
 
+import dev.vitrine.projection.snapshot.TopicCreationFold;
+
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.cause.CausesFold;
 import dev.vitrine.projection.incident.IncidentsFold;
@@ -24,6 +26,7 @@ final class DiagnosticsFold implements Copyable {
     private final InvariantsFold checks = new InvariantsFold(settings);
     private final MetricsFold metrics;
     private final IncidentsFold incidents = new IncidentsFold();
+    private final TopicCreationFold creation = new TopicCreationFold();
     private final TopicsFold topics;
     private final GroupsFold groups;
     private Diagnostics view = Diagnostics.EMPTY;
@@ -38,6 +41,7 @@ final class DiagnosticsFold implements Copyable {
     void apply(Event event, Controller controller, long nowMs) {
         quorum.apply(event);
         causes.apply(event);
+        creation.apply(event);
         checks.apply(event);
         metrics.apply(event, controller, nowMs);
         incidents.apply(event, groups.isOutdated(event));
@@ -65,12 +69,14 @@ final class DiagnosticsFold implements Copyable {
                         checks.view(),
                         metrics.view(controller, nowMs),
                         incidents.view(),
-                        causes.obstacles());
+                        causes.obstacles(),
+ creation.view());
         if (now.quorum() != view.quorum()
                 || now.changes() != view.changes()
                 || now.checks() != view.checks()
                 || now.metrics() != view.metrics()
                 || now.incidents() != view.incidents()
+ || now.topicCreation() != view.topicCreation()
                 || now.obstacles() != view.obstacles()) {
             view = now;
         }

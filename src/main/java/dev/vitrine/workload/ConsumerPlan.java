@@ -183,6 +183,10 @@ public record ConsumerPlan(
                 shown.put(name, value);
             }
         }
+        String rack = settings.get(ConsumerConfig.CLIENT_RACK_CONFIG);
+        if (rack != null) {
+            shown.put(ConsumerConfig.CLIENT_RACK_CONFIG, rack);
+        }
         return shown;
     }
 

@@ -158,6 +158,10 @@ public final class LessonProducer {
         if (plan.isTransactional()) {
             settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, plan.transactionalId());
         }
+        String first = plan.settings().get(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG);
+        if (first != null) {
+            settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, first);
+        }
         return new Event.ClientStarted(
                 Event.OUTSIDE,
                 nowMs,

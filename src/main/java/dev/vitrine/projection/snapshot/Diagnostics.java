@@ -14,7 +14,8 @@ public record Diagnostics(
         List<InvariantResult> checks,
         Metrics metrics,
         List<Incident> incidents,
-        Obstacles obstacles) {
+        Obstacles obstacles,
+        TopicCreation topicCreation) {
     public static final Diagnostics EMPTY =
             new Diagnostics(
                     QuorumStatus.EMPTY,
@@ -22,7 +23,8 @@ public record Diagnostics(
                     List.of(),
                     Metrics.EMPTY,
                     List.of(),
-                    Obstacles.NONE);
+                    Obstacles.NONE,
+ TopicCreation.NONE);
 
     /// How many invariants are violated.
     public long violated() {

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.lesson.Sign;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -239,6 +241,10 @@ final class BrokerCards {
 
     /// For a card that is only its header.
     private void noteInHeader(NodeView node, Box card, Ink ground) {
+        if (content.options().refersTo(Sign.NO_REPLICA, new Subject.OfNode(node.id()))) {
+            // TopicWords says it.
+            return;
+        }
         String text = emptyText(node);
         TextStyle style = TextStyle.BODY;
         double y = nameY(card);
@@ -254,9 +260,6 @@ final class BrokerCards {
     private String emptyText(NodeView node) {
         if (content.leftOut().hasReplicaOn(node.id(), content.snapshot())) {
             return say("only other topics");
-        }
-        if (!node.broker()) {
-            return say("controller only, no partitions");
         }
         // Once there are partitions, they may have been moved away from this broker.
         return say(content.partitions().isEmpty() ? "no partitions yet" : "no partitions");

@@ -145,8 +145,12 @@ final class CardHeader {
         drawing.add(name.label());
         x = name.label().box().right() + NAME_GAP;
         role();
+        NodePills pills = new NodePills(content, node);
+        pill(pills.role());
         boolean controls =
                 content.snapshot().controller().node() == node.id()
+                        && node.broker()
+                        && MajorityFrame.areWanted(options())
                         && options().explains(Term.CONTROLLER);
         NodeBadges faults = NodeBadges.of(node.faults());
         double faulty = faults.isEmpty() ? 0 : GAP + width(faults.summary());
@@ -178,23 +182,26 @@ final class CardHeader {
                 badge("lagging-", text, "LAGGING", Ink.WARNING_TEXT, on, edge);
             }
         }
-        if (!node.rack().isEmpty() && options().explains(Term.RACK)) {
+        if (options().isLesson()) {
+            pill(pills.rack());
+        } else if (!node.rack().isEmpty() && options().explains(Term.RACK)) {
             framed(node.rack(), TextStyle.SMALL, "rack");
         }
         if (node.brokerPort() > 0 && options().explains(Term.PORT)) {
             framed(":" + node.brokerPort(), TextStyle.MONO, "port");
         }
-        if (!node.isAdvertised() && options().explains(Term.ADVERTISED_ADDRESS)) {
-            String text =
-                    options().explains(Term.PORT)
-                            ? say("advertises :%s", node.advertisedPort())
-                            : say("advertises another port");
-            if (hasRoom(width(text))) {
-                Tint edge = Tint.of(Ink.WARNING);
-                badge("advertised-", text, text, Ink.WARNING_TEXT, on, edge);
+        return y == firstY ? card.x() + padding : x;
+    }
+
+    /// Draws the first form that fits.
+    private void pill(List<CardBadge> forms) {
+        for (CardBadge form : forms) {
+            if (hasRoom(drawing.pillWidth(form.text()))) {
+                form.draw(drawing, x, y, DrawingBuilder.PILL_HEIGHT, on);
+                x += drawing.pillWidth(form.text()) + GAP;
+                return;
             }
         }
-        return y == firstY ? card.x() + padding : x;
     }
 
     private StageOptions options() {

@@ -146,6 +146,7 @@ final class ClientColumns {
         }
         groups.forEach((name, own) -> items.add(frame(name, own, detail, records, width)));
         addOutlines(items, false);
+        items.addAll(ReplicaList.all(drawing, content, width));
         return items;
     }
 
@@ -232,7 +233,7 @@ final class ClientColumns {
 
     private Rank rank(ColumnItem item) {
         return switch (item) {
-            case ColumnItem.Empty _ -> Rank.IS_THE_SUBJECT;
+            case ColumnItem.Empty _, ReplicaList _ -> Rank.IS_THE_SUBJECT;
             case ClientOutline outline ->
                     outline.start() != null
                                     || outline.about().stream().anyMatch(pointedOut::contains)

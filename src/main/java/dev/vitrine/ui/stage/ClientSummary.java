@@ -61,6 +61,9 @@ record ClientSummary(
                     .filter(its -> its.isNamed() || detail.compareTo(ClientDetail.SHORT) <= 0)
                     .ifPresent(its -> extras.add(its.part(drawing, width)));
             parts.addAll(aboutTransactionsAndWriting(client, detail, width));
+            if (view != null) {
+                parts.addAll(new RouteNotes(drawing, content, view, width).ofConsumer());
+            }
             List<CardPart> order =
                     new ReadingOrder(drawing, content, contents, client, width).parts(received);
             boolean showsOrder =
@@ -80,8 +83,9 @@ record ClientSummary(
                 }
                 parts.addAll(
                         new ProducerMemory(drawing, content, contents, view, ink, width).parts());
+                List<CardPart> route = new RouteNotes(drawing, content, view, width).ofProducer();
                 extras.addAll(
-                        new ProducerNote(drawing, content, contents, view, ink, width)
+                        !route.isEmpty() ? route : new ProducerNote(drawing, content, contents, view, ink, width)
                                 .parts(records > 0 || options.refersTo(Sign.NOTE, subject)));
             }
         }

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
     enum Kind {
         CUT,
+        WRONG_ADDRESS,
         REQUEST_HELD,
         REQUEST_LOST,
         WAITING,
@@ -41,7 +42,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
         METADATA;
 
         boolean stopsRequest() {
-            return this == CUT || this == REQUEST_HELD || this == REQUEST_LOST;
+            return this == CUT || this == WRONG_ADDRESS || this == REQUEST_HELD || this == REQUEST_LOST;
         }
 
         boolean stopsAnswer() {
@@ -116,6 +117,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
                     uses.stream().filter(use -> use.node() == node).map(PartitionUse::id).toList();
             Attempt first = new Attempt(node, ids, Delivery.Result.WAITING, "", 1);
             int held = (int) frames.stream().filter(each -> each.to() == node).count();
+            List<TopicPartition> unreachable = new Addresses(content, producer).unreachable(node);
             if (frames.stream().anyMatch(each -> each.from() == node)) {
                 Attempt last = newestAt(producer.delivery(), node);
                 Attempt answered =
@@ -125,6 +127,9 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
                 all.add(new Exchange(producer, Kind.REQUEST_HELD, first, held));
             } else if (!ids.isEmpty() && isCut(content, producer.name(), node)) {
                 all.add(new Exchange(producer, Kind.CUT, first, 0));
+            } else if (!unreachable.isEmpty()) {
+                Attempt tried = new Attempt(node, unreachable, Delivery.Result.WAITING, "", 1);
+                all.add(new Exchange(producer, Kind.WRONG_ADDRESS, tried, 0));
             }
         }
         return all;
@@ -191,6 +196,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
     String barrier(StageOptions options) {
         return switch (kind) {
             case CUT -> say("no connection");
+            case WRONG_ADDRESS -> say("wrong address: nobody listens");
             case REQUEST_HELD ->
                     held > 1 && partitions().size() == 1 && options.explains(Term.BATCH)
                             ? say("%s batches held", held)
@@ -213,7 +219,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
             case ANSWER_HELD, ANSWER_LOST -> producer.inApp() ? say("stored") : "";
             case STORED -> stored();
             case METADATA -> say("broker %s leads", attempt.leader());
-            case CUT, REQUEST_HELD, REQUEST_LOST, UNANSWERED, REFUSED -> "";
+            case CUT, WRONG_ADDRESS, REQUEST_HELD, REQUEST_LOST, UNANSWERED, REFUSED -> "";
         };
     }
 

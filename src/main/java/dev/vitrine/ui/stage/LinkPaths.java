@@ -97,7 +97,10 @@ final class LinkPaths {
     @Nullable Box card(int node) {
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i).id() == node) {
-                return geometry.cards().get(i);
+                int brokers = geometry.cards().size();
+                return i < brokers
+                        ? geometry.cards().get(i)
+                        : ControllerStrip.of(geometry, nodes.size() - brokers).card(i - brokers);
             }
         }
         return null;
@@ -107,6 +110,7 @@ final class LinkPaths {
         double x = geometry.brokers().right() + LANE_AIR + lane * LANE;
         boolean isFree =
                 Math.min(from.right(), to.right()) >= geometry.brokers().right() - 1
+                        && Math.min(from.y(), to.y()) >= geometry.brokers().y()
                         && x + LANE_AIR <= geometry.groups().x();
         if (!isFree) {
             return null;

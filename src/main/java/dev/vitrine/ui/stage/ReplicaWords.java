@@ -72,22 +72,23 @@ final class ReplicaWords {
     private void placeInList(Replication only) {
         PartitionView partition = only.partition();
         boolean knowsMoves = content.options().explains(Term.REASSIGNMENT);
-        boolean knowsPreferred = content.options().explains(Term.PREFERRED_LEADER);
-        boolean isFirst = partition.preferredLeader() == node;
-        SignMeaning listed = SignMeaning.of(Sign.REPLICA_LIST, Ink.ACCENT, only.replica(node));
         if (knowsMoves && partition.adding().contains(node)) {
-            write("arriving", say("arriving"), listed, true);
+            write("arriving", say("arriving"), listed(only, Ink.GOOD_TEXT), true);
         }
         if (knowsMoves && partition.removing().contains(node)) {
-            write("leaving", say("leaving"), listed, true);
+            write("leaving", say("leaving"), listed(only, Ink.WARNING_TEXT), true);
         }
-        if (isFirst && (knowsMoves || knowsPreferred)) {
-            String text = say("replicas: %s", Replication.listed(partition.replicas()));
-            write("replica-list", text, listed, false);
+        boolean hasList = !ReplicaList.shown(content).isEmpty();
+        if (partition.preferredLeader() == node
+                && content.options().explains(Term.PREFERRED_LEADER)
+                && (content.options().references().isEmpty()
+                        || (hasList && !content.options().explains(Term.RACK)))) {
+            write("preferred", say("preferred leader"), listed(only, Ink.ACCENT), false);
         }
-        if (isFirst && knowsPreferred) {
-            write("preferred", say("preferred leader"), listed, false);
-        }
+    }
+
+    private SignMeaning listed(Replication only, Ink ink) {
+        return SignMeaning.of(Sign.REPLICA_LIST, ink, only.replica(node));
     }
 
     private void write(String what, String text, SignMeaning meaning, boolean isFilled) {

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import java.util.stream.Stream;
+
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -33,6 +35,7 @@ final class StageContent {
     private final StageOptions options;
     private final List<Way> ways;
     private final List<NodeView> brokers;
+    private final List<NodeView> controllers;
     private final Map<Integer, List<PartitionView>> rows = new LinkedHashMap<>();
     private final Map<Integer, List<PartitionView>> internal = new LinkedHashMap<>();
     private final Map<String, Integer> ordinals = new LinkedHashMap<>();
@@ -68,7 +71,8 @@ final class StageContent {
         this.nowMs = nowMs;
         this.options = options;
         this.readingGroups = new ReadingGroups(snapshot);
-        this.brokers = snapshot.nodes().stream().filter(this::isExplained).toList();
+        this.brokers = snapshot.nodes().stream().filter(NodeView::broker).toList();
+        this.controllers = MajorityFrame.controllers(snapshot, options);
         for (NodeView node : brokers) {
             rows.put(node.id(), new ArrayList<>());
             internal.put(node.id(), new ArrayList<>());
@@ -111,10 +115,6 @@ final class StageContent {
             }
         }
         findLagging();
-    }
-
-    private boolean isExplained(NodeView node) {
-        return node.broker() || options.explains(Term.CONTROLLER) || options.explains(Term.QUORUM);
     }
 
     /// The nodes that are assigned a replica or still have its log.
@@ -195,6 +195,16 @@ final class StageContent {
 
     List<NodeView> brokers() {
         return brokers;
+    }
+
+    /// Those that are on the stage, and are no brokers.
+    List<NodeView> controllers() {
+        return controllers;
+    }
+
+    /// The brokers, and then the controllers.
+    List<NodeView> nodes() {
+        return Stream.concat(brokers.stream(), controllers.stream()).toList();
     }
 
     /// All partitions that have rows.

@@ -73,11 +73,14 @@ record StageDrawing(
         InSyncFrame.aroundCards(below, above, content, geometry, brokers);
         CopyLines.draw(above, content, geometry);
         Countdown.onBrokers(above, content, brokers);
+        new MajorityFrame(above, content, highlight).draw(geometry);
+        new CardWords(above, content, brokers).draw();
         ClientPlaces places =
                 new ClientColumns(above, content, highlight, input.pointedOut(), received, contents)
                         .draw(geometry);
         LinkLines lines = new LinkLines(below, content, geometry, brokers, places, highlight);
         lines.draw();
+        AddressWords.wires(below, content, lines);
         Legend legend = new Legend(above, input.palette(), geometry.legend());
         if (content.options().isLesson()) {
             // The lesson explains the signs.
@@ -96,7 +99,7 @@ record StageDrawing(
                         above.drawing(input.width(), geometry.height()),
                         new RequestDots(lines, content, highlight),
                         new RecordDots(lines, content, contents, brokers.replicaShapes()),
-                        new HeldFrames(lines, geometry, content.brokers(), input.selection()),
+                        new HeldFrames(lines, geometry, content.nodes(), input.selection()),
                         brokers.replicaShapes(),
                         brokers.names(),
                         geometry)

@@ -62,16 +62,18 @@ record StageGeometry(
     /// @param aroundCells the height of a row without its cells at [ZoomLevel#RECORDS]
     /// @param optional what such a row takes in addition, where there is room
     /// @param grows whether cells get larger where there is room
+    /// @param controllers those in the [ControllerStrip] above all columns
     record Load(
             List<Integer> rowsOnCards,
             boolean withFoot,
             double aroundCells,
             double optional,
             Sides sides,
-            boolean grows) {
+            boolean grows,
+            int controllers) {
         /// With both side columns, and with small cells.
         Load(int brokers, int rows, boolean withFoot, double aroundCells) {
-            this(Collections.nCopies(brokers, rows), withFoot, aroundCells, 0, Sides.BOTH, false);
+            this(Collections.nCopies(brokers, rows), withFoot, aroundCells, 0, Sides.BOTH, false, 0);
         }
 
         Load {
@@ -148,11 +150,12 @@ record StageGeometry(
         }
         double brokersX = Math.round(margin) + left + gapLeft;
         double groupsX = Math.round(width - margin) - right;
-        double bodyHeight = Math.max(100, height - TOP - LEGEND_HEIGHT);
-        Box clients = new Box(Math.round(margin), TOP, left, bodyHeight);
-        Box groups = new Box(groupsX, TOP, right, bodyHeight);
+        double top = TOP + new ControllerStrip(Math.round(margin), groupsX + right, load.controllers()).height();
+        double bodyHeight = Math.max(100, height - top - LEGEND_HEIGHT);
+        Box clients = new Box(Math.round(margin), top, left, bodyHeight);
+        Box groups = new Box(groupsX, top, right, bodyHeight);
         double middle = Math.max(RowCardLayout.CARD_WIDTH_MIN, groupsX - gapRight - brokersX);
-        Box brokers = new Box(brokersX, TOP, middle, bodyHeight);
+        Box brokers = new Box(brokersX, top, middle, bodyHeight);
         Box legend = new Box(brokers.x(), brokers.bottom(), brokers.width(), LEGEND_HEIGHT);
         Cards cards =
                 level == ZoomLevel.MATRIX

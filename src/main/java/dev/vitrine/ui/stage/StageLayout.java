@@ -369,7 +369,8 @@ public final class StageLayout implements DrawingSource {
                 RecordMeasures.around(content),
                 RecordMeasures.caption(content),
                 grows ? sides(content) : StageGeometry.Sides.BOTH,
-                grows);
+                grows,
+                content.controllers().size());
     }
 
     /// The columns in which [ClientColumns] draws something in a lesson.
@@ -379,6 +380,7 @@ public final class StageLayout implements DrawingSource {
                 !StageClient.left(content).isEmpty()
                         || !ClientOutline.of(content, controls, true).isEmpty(),
                 !StageClient.right(content).isEmpty()
+                        || !ReplicaList.shown(content).isEmpty()
                         || !ClientOutline.of(content, controls, false).isEmpty());
     }
 

@@ -97,7 +97,7 @@ final class TurnButtons {
                     Action.AddBroker _,
                     Action.Time _,
                     Action.Break _ ->
-                    content.brokers().stream().allMatch(node -> verb(action, node.id()) == null);
+                    content.nodes().stream().allMatch(node -> verb(action, node.id()) == null);
         };
     }
 

@@ -8,7 +8,9 @@
 /// 2. `ZoomLevel`, `StageGeometry`: the detail, and where columns and cards are; `CardColumn`,
 ///    `RowCardLayout` and `GlyphCardLayout` place the brokers' cards
 /// 3. `StageDrawing`: the layers of a drawing, from the wires up to the rings of a lesson
-/// 4. `BrokerCards`: a broker's card, with `CardHeader`, `NodeBadges` and `OverflowLine`
+/// 4. `BrokerCards`: a broker's card, with `CardHeader`, `NodeBadges`, `OverflowLine` and
+///    `NodePills`. `CardWords` adds `AddressWords`, `TopicWords` and `WaitingChanges`.
+///    `MajorityFrame` draws the controllers and their `Majority` in the `ControllerStrip`
 /// 5. `CardRows`: a card's rows, with `RowMeasures` and `RoleChip`; `RecordRows`: rows with named
 ///    cells, with `RecordMeasures` and their readers. In both, `StageLogs` places the log
 ///    (`LogScroll`, `StageLogElements`), and the package `ui.log` draws it with what
@@ -26,7 +28,8 @@
 ///    `ClientColours`, `ClientState` (from its `Membership`), and `NameTag`, `ProducerNote` and
 ///    `ReadingOrder`, `CommitRule` and `AwaitedCopies` on a `CardNote`. A `ClientOutline` stands
 ///    for it before it starts. `GroupFrame` surrounds a group's cards and shows its `GroupHead`.
-///    `ProducerMemory` and `TransactionWords` add notes, and a `Pipeline` is one card
+///    `ProducerMemory` and `TransactionWords` add notes, and a `Pipeline` is one card.
+///    `RouteNotes` say where a client goes, by its `Addresses`. A `ReplicaList` stands at the right
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`
 ///    moves the records, and `LineSigns` shows barriers and answers

@@ -231,7 +231,8 @@ final class DiagnosticsElementsTest {
                         List.of(),
                         none.metrics(),
                         List.of(),
-                        none.obstacles()));
+                        none.obstacles(),
+ none.topicCreation()));
     }
 
     @Test

@@ -184,7 +184,7 @@ final class ReplicationSignsTest {
     }
 
     @Test
-    void preferredLeaderHasTheListOfReplicas() {
+    void preferredLeaderIsMarkedOnItsCard() {
         terms.add(Term.PREFERRED_LEADER);
         script.partition("orders", 0, List.of(1, 2, 3), 2);
         Box first = card(1);
@@ -192,6 +192,6 @@ final class ReplicationSignsTest {
         assertThat(signs(Sign.REPLICA_LIST))
                 .allMatch(each -> first.contains(each.bounds()))
                 .extracting(DrawnElement::text)
-                .containsExactly("replicas: 1, 2, 3", "preferred leader");
+                .containsExactly("preferred leader");
     }
 }

@@ -1,0 +1,73 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.SignMeaning;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Writes a pill into the free room of a broker's card, after all else is drawn. A pill that has no
+/// room in any of its forms is left out.
+record CardWords(DrawingBuilder drawing, StageContent content, BrokerCards brokers) {
+    private static final double GAP = 4;
+
+    /// @param forms the longest first
+    record Pill(String id, SignMeaning meaning, boolean isFilled, List<String> forms) {
+        Pill(String id, SignMeaning meaning, boolean isFilled, String... forms) {
+            this(id, meaning, isFilled, List.of(forms));
+        }
+    }
+
+    /// Draws all pills about controllers, topics and addresses.
+    void draw() {
+        new AddressWords(this).draw();
+        if (content.options().isLesson()) {
+            new WaitingChanges(this).draw();
+            new TopicWords(this).draw();
+        }
+    }
+
+    void inHeader(int node, Pill pill) {
+        write(node, pill, List.of(brokers.headerY(node)));
+    }
+
+    /// After the records of a replica, or else in the header.
+    void atRow(int node, TopicPartition id, Pill pill) {
+        write(node, pill, List.of(brokers.wireY(node, id), brokers.headerY(node)));
+    }
+
+    private void write(int node, Pill pill, List<Double> lines) {
+        Box card = brokers.card(node);
+        if (card == null) {
+            return;
+        }
+        for (String text : pill.forms()) {
+            for (double y : lines) {
+                Optional<Box> place = place(card, Math.round(y), text);
+                if (place.isPresent()) {
+                    Box at = place.get();
+                    SignMeaning meaning = pill.meaning();
+                    Box box =
+                            drawing.pill(
+                                    at.centreX(),
+                                    at.centreY(),
+                                    text,
+                                    meaning.ink(),
+                                    pill.isFilled());
+                    drawing.sign(pill.id(), text, box, meaning);
+                    return;
+                }
+            }
+        }
+    }
+
+    private Optional<Box> place(Box card, double y, String text) {
+        double height = DrawingBuilder.PILL_HEIGHT;
+        double inset = CardRows.BAND_INSET;
+        Box area = new Box(card.x() + inset, card.y(), card.width() - 2 * inset, card.height());
+        Box first = new Box(area.x(), y - height / 2, drawing.pillWidth(text) + 2 * GAP, height);
+        return new FreeRoom(drawing, area).rightOf(first);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.NodeState;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.List;
+
+/// The pills beside a node's name. Each list has the forms of one pill, the longest first, and is
+/// empty if the node has no such pill.
+record NodePills(StageContent content, NodeView node) {
+    /// Of a controller that is no broker.
+    List<CardBadge> role() {
+        Subject subject = new Subject.OfNode(node.id());
+        String id = "controller-" + node.id();
+        if (node.broker() || node.state() != NodeState.RUNNING) {
+            return List.of();
+        }
+        if (content.snapshot().controller().node() == node.id()) {
+            SignMeaning active = SignMeaning.of(Sign.ACTIVE_CONTROLLER, Ink.ACCENT, subject);
+            return List.of(CardBadge.pill(id, say("active"), true, active));
+        }
+        SignMeaning standby = SignMeaning.of(Sign.STANDBY, Ink.MUTED, subject);
+        return List.of(CardBadge.pill(id, say("standby"), false, standby));
+    }
+
+    List<CardBadge> rack() {
+        if (node.rack().isEmpty() || !content.options().explains(Term.RACK)) {
+            return List.of();
+        }
+        String id = "rack-" + node.id();
+        SignMeaning meaning = SignMeaning.of(Sign.RACK, Ink.TEXT, new Subject.OfNode(node.id()));
+        return List.of(
+                CardBadge.pill(id, say("rack: %s", node.rack()), true, meaning),
+                CardBadge.pill(id, node.rack(), true, meaning));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.TopicCreation;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.stage.CardWords.Pill;
+import dev.vitrine.ui.theme.Ink;
+
+import java.util.List;
+
+/// Says on the brokers' cards where a topic comes from, and what it lacks. These words would be
+/// true in many steps, so they appear only while a text refers to them.
+record TopicWords(CardWords words) {
+    void draw() {
+        for (TopicView topic : content().topics()) {
+            if (!topic.partitions().isEmpty()) {
+                ofTopic(topic, topic.partitions().getFirst());
+            }
+        }
+        for (NodeView broker : content().brokers()) {
+            Subject subject = new Subject.OfNode(broker.id());
+            if (refersTo(Sign.NO_REPLICA, subject) && content().rowsOn(broker.id()).isEmpty()) {
+                noReplica(broker, subject);
+            }
+            if (refersTo(Sign.AUTO_CREATE, subject) && broker.isUp()) {
+                autoCreate(broker, subject);
+            }
+        }
+    }
+
+    private void ofTopic(TopicView topic, PartitionView first) {
+        Subject subject = new Subject.OfTopic(topic.name());
+        if (refersTo(Sign.NEW_TOPIC, subject)) {
+            if (creation().automatic().contains(topic.name())) {
+                String whole = say("Kafka created the topic “%s” by itself", topic.name());
+                write(first, Sign.NEW_TOPIC, Ink.WARNING_TEXT, whole, say("created by Kafka"));
+            } else if (creation().requested().contains(topic.name())) {
+                String whole = say("the topic “%s” is created", topic.name());
+                write(first, Sign.NEW_TOPIC, Ink.GOOD_TEXT, whole, say("created"));
+            }
+        }
+        if (refersTo(Sign.UNREAD_TOPIC, subject) && !isRead(topic)) {
+            String whole = say("nobody reads the topic “%s”", topic.name());
+            write(first, Sign.UNREAD_TOPIC, Ink.DANGER_TEXT, whole, say("nobody reads it"));
+        }
+        if (refersTo(Sign.ONLY_REPLICA, subject) && first.replicas().size() == 1) {
+            if (content().isUp(first.preferredLeader())) {
+                String whole = say("the only replica of %s", first.id());
+                write(first, Sign.ONLY_REPLICA, Ink.WARNING_TEXT, whole, say("only replica"));
+            } else {
+                String whole = say("the only replica: nobody can use %s", first.id());
+                write(first, Sign.ONLY_REPLICA, Ink.DANGER_TEXT, whole, say("only replica"));
+            }
+        }
+    }
+
+    private boolean isRead(TopicView topic) {
+        Snapshot snapshot = content().snapshot();
+        return snapshot.clients().stream()
+                .filter(client -> client.isHere() && client.consumes())
+                .anyMatch(client -> !client.inApp() || client.topics().contains(topic.name()));
+    }
+
+    private void write(PartitionView partition, Sign sign, Ink ink, String... forms) {
+        TopicPartition id = partition.id();
+        int node = partition.isOffline() ? partition.preferredLeader() : partition.leader();
+        Subject replica = new Subject.OfReplica(id.topic(), id.partition(), node);
+        SignMeaning meaning = SignMeaning.of(sign, ink, replica);
+        words.atRow(node, id, new Pill(sign.word() + "-" + id, meaning, true, forms));
+    }
+
+    private void noReplica(NodeView broker, Subject subject) {
+        List<PartitionView> all = content().partitions();
+        String brief = say("has no replica");
+        String whole = all.size() == 1 ? say("has no replica of %s", all.getFirst().id()) : brief;
+        SignMeaning meaning = SignMeaning.of(Sign.NO_REPLICA, Ink.WARNING_TEXT, subject);
+        words.inHeader(
+                broker.id(), new Pill("no-replica-" + broker.id(), meaning, true, whole, brief));
+    }
+
+    private void autoCreate(NodeView broker, Subject subject) {
+        boolean isOff = creation().switchedOff().contains(broker.id());
+        Ink ink = isOff ? Ink.GOOD_TEXT : Ink.WARNING_TEXT;
+        String text = isOff ? say("creates no topics by itself") : say("creates topics by itself");
+        SignMeaning meaning = SignMeaning.of(Sign.AUTO_CREATE, ink, subject);
+        words.inHeader(broker.id(), new Pill("auto-create-" + broker.id(), meaning, isOff, text));
+    }
+
+    private StageContent content() {
+        return words.content();
+    }
+
+    private TopicCreation creation() {
+        return content().snapshot().diagnostics().topicCreation();
+    }
+
+    private boolean refersTo(Sign sign, Subject thing) {
+        return content().options().refersTo(sign, thing);
+    }
+}
