@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -58,9 +60,10 @@ record Addresses(StageContent content, ClientView producer) {
                         && totals.pending() > 0
                         && producer.delivery().attempts().stream()
                                 .noneMatch(each -> each.result() == Delivery.Result.WAITING);
-        return leaders().stream()
-                .filter(leader -> isStuck && leader.node() == node)
-                .map(Leader::id)
+        return content.rowsOn(node).stream()
+                .filter(each -> isStuck && each.leader() == node)
+                .map(PartitionView::id)
+                .filter(id -> id.topic().equals(producer.topic()))
                 .toList();
     }
 }

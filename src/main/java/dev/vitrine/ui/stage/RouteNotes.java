@@ -48,16 +48,23 @@ record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView clien
     private List<CardPart> addresses(Addresses addresses, NodeView first) {
         List<CardPart> lines = plain(say("first address:"));
         lines.addAll(lines(say("broker %s", first.id()), TextStyle.STRONG, Ink.TEXT));
-        List<Leader> leaders = addresses.leaders();
-        if (!leaders.isEmpty() && leaders.size() <= LEADERS_MAX) {
+        List<CardPart> learnt = new ArrayList<>();
+        for (NodeView broker : content.brokers()) {
+            if (!addresses.unreachable(broker.id()).isEmpty()) {
+                String text = say("wrong address of broker %s", broker.id());
+                learnt.addAll(lines(text, TextStyle.STRONG, Ink.DANGER_TEXT));
+            }
+        }
+        if (learnt.isEmpty() && addresses.leaders().size() <= LEADERS_MAX) {
+            for (Leader leader : addresses.leaders()) {
+                String text = leader.id() + " → " + say("broker %s", leader.node());
+                learnt.addAll(lines(text, TextStyle.STRONG, Ink.hueText(content.hue(leader.id()))));
+            }
+        }
+        if (!learnt.isEmpty()) {
             boolean hasTerm = content.options().explains(Term.METADATA);
             lines.addAll(plain(hasTerm ? say("its metadata:") : say("learnt there:")));
-            for (Leader leader : leaders) {
-                boolean isWrong = !addresses.unreachable(leader.node()).isEmpty();
-                String where = isWrong ? say("wrong address") : say("broker %s", leader.node());
-                Ink ink = isWrong ? Ink.DANGER_TEXT : Ink.hueText(content.hue(leader.id()));
-                lines.addAll(lines(leader.id() + " → " + where, TextStyle.STRONG, ink));
-            }
+            lines.addAll(learnt);
         }
         return note(Sign.ADDRESSES, Ink.ACCENT, lines);
     }
