@@ -1,5 +1,17 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.lesson.file.LessonLibrary;
+
+import dev.vitrine.ui.course.StartOptions;
+
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+
+import java.nio.file.Files;
+
+import java.nio.file.Path;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Subject;
@@ -58,12 +70,24 @@ final class LessonInWindowTest {
     }
 
     @Test
-    void aStepOpensThePanelThatShowsItBest() {
-        try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
+    void aStepOpensThePanelThatShowsItBest(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("votes.json"),
+                        """
+                        { "title": "Votes", "summary": "The controllers vote.",
+                          "topology": { "brokers": 3 },
+                          "chapters": [{ "title": "Votes", "steps": [
+                            { "narrate": "Three brokers run." },
+                            { "narrate": "They have voted.", "look": { "tab": "quorum" } }] }] }
+                        """);
+        StartOptions options = new StartOptions(3, 0, file, null, 1, null, null, false, null);
+        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        try (OpenWindow open = OpenWindow.with(options, library)) {
+            Await.until("the first step", () -> isStudentsTurn(open.window().lesson()) && open.window().lesson().stepProperty().get() == 1);
             assertThat(Fx.on(() -> isOpen(open, "#tab-quorum"))).isFalse();
-            open.startLesson("quorum");
             Fx.on(() -> {
-                open.window().lessons().goTo(2, 2);
+                open.window().lessons().goTo(1, 2);
                 return true;
             });
             Await.until("the quorum below the stage", () -> isOpen(open, "#tab-quorum"));
