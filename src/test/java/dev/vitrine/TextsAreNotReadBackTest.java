@@ -70,6 +70,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.Limits", "lines of limits.txt"),
                     Map.entry("ui.model.Naming", "what a person types"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
+                    Map.entry("ui.stage.Addresses", "the port in bootstrap.servers"),
                     Map.entry("ui.stage.CardPart", "words, to break lines"),
                     Map.entry("ui.stage.ClientState", "Kafka's name of an exception"),
                     Map.entry("ui.stage.ClientSummary", "a producer's rate, to shorten its unit"),

@@ -1,7 +1,5 @@
 package dev.vitrine.projection;
 
-import dev.vitrine.projection.snapshot.TopicCreationFold;
-
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.cause.CausesFold;
 import dev.vitrine.projection.incident.IncidentsFold;
@@ -14,6 +12,7 @@ import dev.vitrine.projection.snapshot.InvariantResult;
 import dev.vitrine.projection.snapshot.QuorumFold;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Snapshot.Controller;
+import dev.vitrine.projection.snapshot.TopicCreationFold;
 import dev.vitrine.projection.snapshot.TopicsFold;
 
 import org.jspecify.annotations.Nullable;
@@ -70,13 +69,13 @@ final class DiagnosticsFold implements Copyable {
                         metrics.view(controller, nowMs),
                         incidents.view(),
                         causes.obstacles(),
- creation.view());
+                        creation.view());
         if (now.quorum() != view.quorum()
                 || now.changes() != view.changes()
                 || now.checks() != view.checks()
                 || now.metrics() != view.metrics()
                 || now.incidents() != view.incidents()
- || now.topicCreation() != view.topicCreation()
+                || now.topicCreation() != view.topicCreation()
                 || now.obstacles() != view.obstacles()) {
             view = now;
         }

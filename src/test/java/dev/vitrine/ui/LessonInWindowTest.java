@@ -1,20 +1,10 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.lesson.file.LessonLibrary;
-
-import dev.vitrine.ui.course.StartOptions;
-
-import org.junit.jupiter.api.io.TempDir;
-
-import java.io.IOException;
-
-import java.nio.file.Files;
-
-import java.nio.file.Path;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
 import dev.vitrine.ui.model.LessonModel.Phase;
@@ -30,7 +20,11 @@ import javafx.scene.control.ToggleButton;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -84,7 +78,11 @@ final class LessonInWindowTest {
         StartOptions options = new StartOptions(3, 0, file, null, 1, null, null, false, null);
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         try (OpenWindow open = OpenWindow.with(options, library)) {
-            Await.until("the first step", () -> isStudentsTurn(open.window().lesson()) && open.window().lesson().stepProperty().get() == 1);
+            Await.until(
+                    "the first step",
+                    () ->
+                            isStudentsTurn(open.window().lesson())
+                                    && open.window().lesson().stepProperty().get() == 1);
             assertThat(Fx.on(() -> isOpen(open, "#tab-quorum"))).isFalse();
             Fx.on(() -> {
                 open.window().lessons().goTo(1, 2);

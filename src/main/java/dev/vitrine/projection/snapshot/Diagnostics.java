@@ -24,7 +24,7 @@ public record Diagnostics(
                     Metrics.EMPTY,
                     List.of(),
                     Obstacles.NONE,
- TopicCreation.NONE);
+                    TopicCreation.NONE);
 
     /// How many invariants are violated.
     public long violated() {

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -10,6 +8,7 @@ import dev.vitrine.projection.snapshot.ClientMetadata.Leader;
 import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Subject;
 

@@ -1,10 +1,9 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.lesson.Sign;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;

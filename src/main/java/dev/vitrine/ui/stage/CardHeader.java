@@ -291,24 +291,10 @@ final class CardHeader {
         return box;
     }
 
-    /// The state in a lesson; null while the node runs.
-    private static @Nullable String word(NodeState state) {
-        return switch (state) {
-            case RUNNING -> null;
-            case PAUSED -> english("paused");
-            case STOPPING -> english("stopping");
-            case STOPPED -> english("stopped");
-            case KILLED -> english("killed");
-            case POWER_LOST -> english("power lost");
-            case DISK_FAILED -> english("disk failed");
-            case FAILED -> english("failed");
-        };
-    }
-
     /// The state of the node and its age; null while it runs.
     private @Nullable String text() {
         if (options().isLesson()) {
-            String state = word(node.state());
+            String state = NodePills.word(node.state());
             return state == null ? null : say(state);
         }
         String age = " " + say("%s ago", NumberFormats.duration(content.nowMs() - node.sinceMs()));

@@ -45,7 +45,7 @@ record CardWords(DrawingBuilder drawing, StageContent content, BrokerCards broke
         }
         for (String text : pill.forms()) {
             for (double y : lines) {
-                Optional<Box> place = place(card, Math.round(y), text);
+                Optional<Box> place = place(card, Math.rint(y), text);
                 if (place.isPresent()) {
                     Box at = place.get();
                     SignMeaning meaning = pill.meaning();

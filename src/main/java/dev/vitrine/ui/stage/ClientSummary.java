@@ -85,8 +85,12 @@ record ClientSummary(
                         new ProducerMemory(drawing, content, contents, view, ink, width).parts());
                 List<CardPart> route = new RouteNotes(drawing, content, view, width).ofProducer();
                 extras.addAll(
-                        !route.isEmpty() ? route : new ProducerNote(drawing, content, contents, view, ink, width)
-                                .parts(records > 0 || options.refersTo(Sign.NOTE, subject)));
+                        !route.isEmpty()
+                                ? route
+                                : new ProducerNote(drawing, content, contents, view, ink, width)
+                                        .parts(
+                                                records > 0
+                                                        || options.refersTo(Sign.NOTE, subject)));
             }
         }
         for (TurnControl control : controls) {

@@ -8,7 +8,8 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 /// What has a place of its own in a column of clients.
-sealed interface ColumnItem permits ClientCard, GroupFrame, ClientOutline, ReplicaList, ColumnItem.Empty {
+sealed interface ColumnItem
+        permits ClientCard, GroupFrame, ClientOutline, ReplicaList, ColumnItem.Empty {
     double height();
 
     /// The height without what comes and goes. It decides where the item is, so that nothing moves

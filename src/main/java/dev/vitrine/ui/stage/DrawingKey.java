@@ -62,7 +62,7 @@ record DrawingKey(
                         now.messages(),
                         now.traffic(),
                         now.diagnostics().obstacles(),
- now.diagnostics().topicCreation(),
+                        now.diagnostics().topicCreation(),
                         now.sampled()));
     }
 

@@ -42,7 +42,10 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
         METADATA;
 
         boolean stopsRequest() {
-            return this == CUT || this == WRONG_ADDRESS || this == REQUEST_HELD || this == REQUEST_LOST;
+            return this == CUT
+                    || this == WRONG_ADDRESS
+                    || this == REQUEST_HELD
+                    || this == REQUEST_LOST;
         }
 
         boolean stopsAnswer() {

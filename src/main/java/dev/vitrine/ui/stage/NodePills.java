@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -9,6 +10,8 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.theme.Ink;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -39,5 +42,19 @@ record NodePills(StageContent content, NodeView node) {
         return List.of(
                 CardBadge.pill(id, say("rack: %s", node.rack()), true, meaning),
                 CardBadge.pill(id, node.rack(), true, meaning));
+    }
+
+    /// The state in a lesson; null while the node runs.
+    static @Nullable String word(NodeState state) {
+        return switch (state) {
+            case RUNNING -> null;
+            case PAUSED -> english("paused");
+            case STOPPING -> english("stopping");
+            case STOPPED -> english("stopped");
+            case KILLED -> english("killed");
+            case POWER_LOST -> english("power lost");
+            case DISK_FAILED -> english("disk failed");
+            case FAILED -> english("failed");
+        };
     }
 }

@@ -38,7 +38,7 @@ record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView clien
     private List<CardPart> topic() {
         boolean exists = content.snapshot().topic(client.topic()) != null;
         List<CardPart> lines = plain(say("sends to the topic"));
-        lines.addAll(lines(say("“%s”", client.topic()), TextStyle.NAME, Ink.TEXT));
+        lines.addAll(lines(client.topic(), TextStyle.NAME, Ink.TEXT));
         if (!exists) {
             lines.addAll(lines(say("no such topic"), TextStyle.STRONG, Ink.DANGER_TEXT));
         }

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import java.util.stream.Stream;
-
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -22,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The nodes, partitions, clients and groups on the stage, in their order.
 final class StageContent {

@@ -73,7 +73,14 @@ record StageGeometry(
             int controllers) {
         /// With both side columns, and with small cells.
         Load(int brokers, int rows, boolean withFoot, double aroundCells) {
-            this(Collections.nCopies(brokers, rows), withFoot, aroundCells, 0, Sides.BOTH, false, 0);
+            this(
+                    Collections.nCopies(brokers, rows),
+                    withFoot,
+                    aroundCells,
+                    0,
+                    Sides.BOTH,
+                    false,
+                    0);
         }
 
         Load {
@@ -150,7 +157,11 @@ record StageGeometry(
         }
         double brokersX = Math.round(margin) + left + gapLeft;
         double groupsX = Math.round(width - margin) - right;
-        double top = TOP + new ControllerStrip(Math.round(margin), groupsX + right, load.controllers()).height();
+        double top =
+                TOP
+                        + new ControllerStrip(
+                                        Math.round(margin), groupsX + right, load.controllers())
+                                .height();
         double bodyHeight = Math.max(100, height - top - LEGEND_HEIGHT);
         Box clients = new Box(Math.round(margin), top, left, bodyHeight);
         Box groups = new Box(groupsX, top, right, bodyHeight);

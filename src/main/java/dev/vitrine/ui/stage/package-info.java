@@ -28,8 +28,8 @@
 ///    `ClientColours`, `ClientState` (from its `Membership`), and `NameTag`, `ProducerNote` and
 ///    `ReadingOrder`, `CommitRule` and `AwaitedCopies` on a `CardNote`. A `ClientOutline` stands
 ///    for it before it starts. `GroupFrame` surrounds a group's cards and shows its `GroupHead`.
-///    `ProducerMemory` and `TransactionWords` add notes, and a `Pipeline` is one card.
-///    `RouteNotes` say where a client goes, by its `Addresses`. A `ReplicaList` stands at the right
+///    `ProducerMemory` and `TransactionWords` add notes, and a `Pipeline` is one card. `RouteNotes`
+///    say where a client goes, by its `Addresses`. A `ReplicaList` stands at the right
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`
 ///    moves the records, and `LineSigns` shows barriers and answers

@@ -45,10 +45,12 @@ final class ClusterSignsTest {
     void sixNodes() {
         for (int node = 1; node <= 3; node++) {
             String rack = node == 3 ? "office" : "cellar";
-            script.emit(new Event.NodeStarted(node, script.nowMs(), true, false, PORT + node, 0, rack));
+            script.emit(
+                    new Event.NodeStarted(node, script.nowMs(), true, false, PORT + node, 0, rack));
         }
         for (int node = 4; node <= 6; node++) {
-            script.emit(new Event.NodeStarted(node, script.nowMs(), false, true, 0, PORT + node, ""));
+            script.emit(
+                    new Event.NodeStarted(node, script.nowMs(), false, true, 0, PORT + node, ""));
         }
         script.controller(4, 1);
         script.topic("orders", List.of(List.of(1, 2)));
@@ -61,7 +63,13 @@ final class ClusterSignsTest {
         stage.setOptions(options);
         DrawingInput input =
                 new DrawingInput(
-                        script.snapshot(), script.nowMs(), width, HEIGHT, 0, null, Theme.LIGHT.palette());
+                        script.snapshot(),
+                        script.nowMs(),
+                        width,
+                        HEIGHT,
+                        0,
+                        null,
+                        Theme.LIGHT.palette());
         Drawing drawing = Fx.on(() -> stage.draw(input, new FontMeasure()));
         assertThat(LayoutFaults.of(drawing, width, HEIGHT, 1)).isEmpty();
         return drawing;
@@ -77,7 +85,8 @@ final class ClusterSignsTest {
 
     private List<String> signs(Sign sign) {
         return draw(lesson(), WIDTH).elements().stream()
-                .filter(each -> each.value() instanceof SignMeaning meaning && meaning.sign() == sign)
+                .filter(each ->
+                        each.value() instanceof SignMeaning meaning && meaning.sign() == sign)
                 .map(DrawnElement::text)
                 .toList();
     }
@@ -89,7 +98,19 @@ final class ClusterSignsTest {
     private void askForTopic(int fromNode, String topic) {
         script.emit(
                 new Event.RequestReceived(
-                        3, script.nowMs(), 99, fromNode, "vitrine.admin", "CreateTopics", 7, 1, 80, topic, Map.of(), "", List.of(topic)));
+                        3,
+                        script.nowMs(),
+                        99,
+                        fromNode,
+                        "vitrine.admin",
+                        "CreateTopics",
+                        7,
+                        1,
+                        80,
+                        topic,
+                        Map.of(),
+                        "",
+                        List.of(topic)));
     }
 
     private void loseMajority() {
@@ -146,7 +167,16 @@ final class ClusterSignsTest {
         askForTopic(Event.OUTSIDE, "returns");
         script.emit(
                 new Event.ResponseSent(
-                        3, script.nowMs(), 99, Event.OUTSIDE, "vitrine.admin", "CreateTopics", 1, 40, 0, "INVALID_CONFIG"));
+                        3,
+                        script.nowMs(),
+                        99,
+                        Event.OUTSIDE,
+                        "vitrine.admin",
+                        "CreateTopics",
+                        1,
+                        40,
+                        0,
+                        "INVALID_CONFIG"));
         loseMajority();
 
         assertThat(signs(Sign.WAITING_CHANGE)).isEmpty();
@@ -163,13 +193,16 @@ final class ClusterSignsTest {
 
         assertThat(signs(Sign.NEW_TOPIC))
                 .containsExactly(
-                        "the topic “returns” is created", "Kafka created the topic “order” by itself");
+                        "the topic “returns” is created",
+                        "Kafka created the topic “order” by itself");
     }
 
     @Test
     void wordsAboutTopicsNeedAReference() {
         List<Sign> all = List.of(Sign.NO_REPLICA, Sign.UNREAD_TOPIC, Sign.AUTO_CREATE);
-        script.emit(new Event.NodeConfigured(1, script.nowMs(), Map.of("auto.create.topics.enable", "false")));
+        script.emit(
+                new Event.NodeConfigured(
+                        1, script.nowMs(), Map.of("auto.create.topics.enable", "false")));
         assertThat(all).allMatch(sign -> signs(sign).isEmpty());
 
         all.forEach(this::referTo);
@@ -183,10 +216,16 @@ final class ClusterSignsTest {
     void listOfReplicasHasTheirRacks() {
         referTo(Sign.REPLICA_LIST);
 
-        assertThat(signs(Sign.RACK)).containsExactly("rack: cellar", "rack: cellar", "rack: office");
+        assertThat(signs(Sign.RACK))
+                .containsExactly("rack: cellar", "rack: cellar", "rack: office");
         assertThat(signs(Sign.REPLICA_LIST))
                 .containsExactly(
-                        "2 replicas of orders-0\nBroker 1 cellar: leader\nBroker 2 cellar\nin only 1 rack");
+                        """
+                        2 replicas of orders-0
+                        Broker 1 cellar: leader
+                        Broker 2 cellar
+                        in only 1 rack\
+                        """);
     }
 
     @Test
@@ -197,7 +236,8 @@ final class ClusterSignsTest {
         script.partition("orders", 0, List.of(2), 2);
 
         assertThat(signs(Sign.REPLICA_LIST).getLast())
-                .contains("1. Broker 1: down", "2. Broker 2: leader", "The next in the list leads.");
+                .contains(
+                        "1. Broker 1: down", "2. Broker 2: leader", "The next in the list leads.");
     }
 
     @Test
@@ -214,12 +254,18 @@ final class ClusterSignsTest {
         script.producer("kiosk", "orders", Map.of("bootstrap.servers", "127.0.0.1:" + (PORT + 3)));
         script.emit(new Event.BrokerRegistered(4, script.nowMs(), 1, 7, "127.0.0.1", 1, "cellar"));
         assertThat(signs(Sign.BOOTSTRAP_SERVER)).containsExactly("bootstrap server of Kiosk");
-        assertThat(signs(Sign.ADVERTISED_ADDRESS)).singleElement().asString().contains("wrong address");
+        assertThat(signs(Sign.ADVERTISED_ADDRESS))
+                .singleElement()
+                .asString()
+                .contains("wrong address");
         assertThat(signs(Sign.BARRIER)).isEmpty();
 
         script.produced("kiosk", 1, 0, 0, 1);
         assertThat(signs(Sign.BARRIER)).containsExactly("wrong address: nobody listens");
-        assertThat(signs(Sign.ADDRESSES)).singleElement().asString().contains("broker 3", "wrong address");
+        assertThat(signs(Sign.ADDRESSES))
+                .singleElement()
+                .asString()
+                .contains("broker 3", "wrong address");
     }
 
     @Test
@@ -227,6 +273,7 @@ final class ClusterSignsTest {
         referTo(Sign.TOPIC_NAME);
         script.producer("van", "oders", Map.of());
 
-        assertThat(signs(Sign.TOPIC_NAME)).containsExactly("sends to the topic\n“oders”\nno such topic");
+        assertThat(signs(Sign.TOPIC_NAME))
+                .containsExactly("sends to the topic\noders\nno such topic");
     }
 }

@@ -232,7 +232,7 @@ final class DiagnosticsElementsTest {
                         none.metrics(),
                         List.of(),
                         none.obstacles(),
- none.topicCreation()));
+                        none.topicCreation()));
     }
 
     @Test
