@@ -162,7 +162,7 @@ public record ConsumerPlan(
             shown.put("commit", output.isTransactional() ? "in transactions" : commit.text());
         }
         if (processingMs > 0) {
-            shown.put("processing", processingMs + " ms");
+            shown.put(ShownConsumer.PROCESSING, processingMs + " ms");
         }
         if (output.isTransactional()) {
             shown.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
@@ -186,6 +186,19 @@ public record ConsumerPlan(
         String rack = settings.get(ConsumerConfig.CLIENT_RACK_CONFIG);
         if (rack != null) {
             shown.put(ConsumerConfig.CLIENT_RACK_CONFIG, rack);
+        }
+        String reset = settings.get(ShownConsumer.RESET);
+        if (reset != null) {
+            shown.put(ShownConsumer.RESET, reset.strip().toLowerCase(Locale.ROOT));
+        }
+        if (!failures.on().isEmpty()) {
+            shown.put(ShownConsumer.FAILS_ON, failures.on());
+        }
+        if (failures.skipped()) {
+            shown.put(ShownConsumer.SKIPS_FAILURES, "");
+        }
+        if (!failures.deadLetterTopic().isEmpty()) {
+            shown.put(ShownConsumer.DEAD_LETTER_TOPIC, failures.deadLetterTopic());
         }
         return shown;
     }

@@ -12,7 +12,13 @@ public record GroupPosition(List<Read> reads, long knownFrom) {
     /// A member read a record.
     ///
     /// @param id null when no producer of this run sent it
-    public record Read(String consumer, long offset, @Nullable RecordId id) {}
+    /// @param isLate whether the group had read a later record with the same key before
+    public record Read(String consumer, long offset, @Nullable RecordId id, boolean isLate) {
+        /// In the order of its key.
+        public Read(String consumer, long offset, @Nullable RecordId id) {
+            this(consumer, offset, id, false);
+        }
+    }
 
     /// The one that read last.
     public String consumer() {

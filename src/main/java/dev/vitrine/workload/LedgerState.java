@@ -164,11 +164,19 @@ public final class LedgerState implements Copyable {
                 entry.group().isEmpty() ? "consumer " + entry.consumer() : "group " + entry.group();
         TopicPartition place = new TopicPartition(entry.topic(), entry.partition());
         RecordId id = entry.id();
+        RecordFate fate = id == null ? null : fates.get(id);
+        boolean isLateOfKey =
+                id != null
+                        && fate != null
+                        && fate.key() != null
+                        && !mine.times.containsKey(id)
+                        && isLate(new Line(whose, id.producer(), false, fate.key()), id);
         mine.passedOver +=
                 positions
                         .computeIfAbsent(new Reader(whose, place), _ -> new LatestReads())
-                        .add(new GroupPosition.Read(entry.consumer(), entry.offset(), id));
-        RecordFate fate = id == null ? null : fates.get(id);
+                        .add(
+                                new GroupPosition.Read(
+                                        entry.consumer(), entry.offset(), id, isLateOfKey));
         if (id == null || fate == null) {
             mine.foreign++;
             return;
@@ -177,11 +185,7 @@ public final class LedgerState implements Copyable {
             mine.duplicates++;
         } else {
             mine.late += isLate(new Line(whose, id.producer(), true, null), id) ? 1 : 0;
-            mine.lateOfKey +=
-                    fate.key() != null
-                                    && isLate(new Line(whose, id.producer(), false, fate.key()), id)
-                            ? 1
-                            : 0;
+            mine.lateOfKey += isLateOfKey ? 1 : 0;
         }
         mine.inOrder.add(new Read(id, entry.topic(), entry.partition(), entry.offset()));
         if (mine.inOrder.size() > Ledger.READS_MAX) {

@@ -18,7 +18,9 @@ import java.util.List;
 ///
 /// @param top of the boxes; their captions are there
 /// @param bottom of the boxes
-public record SegmentBoxes(LogRow row, LogTrack track, double top, double bottom) {
+/// @param isCompacted whether the active segment says that compaction leaves it out
+public record SegmentBoxes(
+        LogRow row, LogTrack track, double top, double bottom, boolean isCompacted) {
     /// The height of a caption, with the room below it.
     public static final double CAPTION = 24;
 
@@ -78,6 +80,10 @@ public record SegmentBoxes(LogRow row, LogTrack track, double top, double bottom
                         ? List.of(say("active segment"), say("active"))
                         : List.of(say("full segment"), say("full"));
         String caption = spans.fitting(captions, TextStyle.NAME, cells.width());
+        String longer = say("active segment: never compacted");
+        if (isActive && isCompacted && drawing.width(longer, TextStyle.NAME) <= cells.width()) {
+            caption = longer;
+        }
         if (!caption.isEmpty()) {
             drawing.label(cells.x(), top + CAPTION / 2, caption, TextStyle.NAME, ink, fill);
         }

@@ -17,6 +17,7 @@ import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.ShownConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,6 @@ enum ClientState {
     FENCED(english("fenced"), Ink.DANGER_TEXT, true),
     /// It ended with an exception.
     FAILED(english("failed"), Ink.DANGER_TEXT, true);
-
-    /// The setting of a consumer that needs time for each record.
-    private static final String PROCESSING = "processing";
 
     private static final String COMMIT = "commit";
 
@@ -86,7 +84,7 @@ enum ClientState {
             boolean stops = group.protocol() == GroupProtocol.CLASSIC && !membership.isNew();
             return stops ? PAUSED : null;
         }
-        if (view.settings().containsKey(PROCESSING)
+        if (new ShownConsumer(view.settings()).takesTime()
                 && client.lags().stream().anyMatch(lag -> hasWork(view, lag, content, contents))) {
             return BUSY;
         }

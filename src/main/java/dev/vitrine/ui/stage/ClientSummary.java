@@ -64,6 +64,9 @@ record ClientSummary(
             if (view != null) {
                 parts.addAll(new RouteNotes(drawing, content, view, width).ofConsumer());
             }
+            parts.addAll(consumer.notes(drawing, detail, width));
+            List<CardPart> table = consumer.table(drawing, contents, received, width);
+            parts.addAll(table);
             List<CardPart> order =
                     new ReadingOrder(drawing, content, contents, client, width).parts(received);
             boolean showsOrder =
@@ -72,7 +75,10 @@ record ClientSummary(
                                     || (!consumer.isOneOfMany()
                                             && CardPart.heightOf(order)
                                                     <= records * CardPart.Line.HEIGHT));
-            extras.addAll(showsOrder ? order : consumer.received(received, records));
+            extras.addAll(
+                    showsOrder
+                            ? order
+                            : consumer.received(received, table.isEmpty() ? records : 0));
         } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
             parts.addAll(new ProducerSummary(drawing, content, view, width).parts(detail));
             if (!options.showsInternals()) {
@@ -83,10 +89,13 @@ record ClientSummary(
                 }
                 parts.addAll(
                         new ProducerMemory(drawing, content, contents, view, ink, width).parts());
-                List<CardPart> route = new RouteNotes(drawing, content, view, width).ofProducer();
+                NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+                List<CardPart> asked =
+                        new ArrayList<>(new RouteNotes(drawing, content, view, width).ofProducer());
+                asked.addAll(new RemainderNote(note, ink, contents).parts());
                 extras.addAll(
-                        !route.isEmpty()
-                                ? route
+                        !asked.isEmpty()
+                                ? asked
                                 : new ProducerNote(drawing, content, contents, view, ink, width)
                                         .parts(
                                                 records > 0

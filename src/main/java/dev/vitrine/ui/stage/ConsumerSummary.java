@@ -53,6 +53,30 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         return parts;
     }
 
+    /// Why it began where it did, why it failed, and how it got its place.
+    List<CardPart> notes(DrawingBuilder drawing, ClientDetail detail, double width) {
+        ClientView view = consumer.view();
+        if (view == null || content.options().showsInternals()) {
+            return List.of();
+        }
+        NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+        List<CardPart> notes = new ArrayList<>(new StartNote(note, consumer).parts());
+        boolean hasRoom = detail == ClientDetail.FULL && content.options().references().isEmpty();
+        notes.addAll(new FailureNote(note, consumer).parts(hasRoom));
+        notes.addAll(new ReturnNote(note, consumer).parts());
+        return notes;
+    }
+
+    /// The table of its last values, if a text refers to it.
+    List<CardPart> table(
+            DrawingBuilder drawing, RecordContents contents, ReceivedRecords source, double width) {
+        ClientView view = consumer.view();
+        return view == null
+                ? List.of()
+                : new TableNote(new NoteOnCard(drawing, content, view, width), consumer, contents)
+                        .parts(source);
+    }
+
     /// Whether it lost its place in the group while it ran, and has joined again.
     private boolean isBack() {
         StageOptions options = content.options();

@@ -73,8 +73,17 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
         if (group == null || !options().showsInternals()) {
             boolean hasLine = options().explains(Term.GENERATION) || options().explains(Term.LAG);
             List<CardPart> lines = new ArrayList<>();
-            if (hasLine && detail != ClientDetail.BARE) {
+            if (group != null && isWanted(Sign.GENERATION) && options().explains(Term.GENERATION)) {
+                lines.add(pill(Sign.GENERATION, say("generation %s", grouped(group.generation()))));
+            } else if (hasLine && detail != ClientDetail.BARE) {
                 lines.add(CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
+            }
+            if (group != null && isWanted(Sign.PROTOCOL)) {
+                boolean isClassic = group.protocol() == GroupProtocol.CLASSIC;
+                lines.add(
+                        pill(
+                                Sign.PROTOCOL,
+                                isClassic ? say("classic protocol") : say("consumer protocol")));
             }
             lines.addAll(nobodyReads(drawing, width));
             return lines;
@@ -89,6 +98,15 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
             lines.add(CardPart.Line.of(count, TextStyle.BODY, Ink.TEXT));
         }
         return lines;
+    }
+
+    private boolean isWanted(Sign sign) {
+        return options().refersTo(sign, new Subject.OfGroup(name));
+    }
+
+    private CardPart pill(Sign sign, String words) {
+        SignMeaning meaning = SignMeaning.of(sign, ink, new Subject.OfGroup(name));
+        return new CardPart.Pill(CardBadge.pill(sign.word() + "-" + name, words, false, meaning));
     }
 
     /// A pill, and below it the partitions that have no owner.

@@ -10,6 +10,8 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /// What the history of its group tells about a consumer.
@@ -68,6 +70,23 @@ record Membership(StageClient client) {
     /// Whether it has lost its place in the group since it started, also if it is back.
     boolean hasLeft() {
         return members().stream().anyMatch(member -> !member.isHere());
+    }
+
+    /// The static member whose place it got; null for none, and after the next rebalance.
+    @Nullable MemberPast replaced() {
+        List<MemberPast> members = members();
+        if (members.isEmpty() || members.getLast().instanceId().isEmpty()) {
+            return null;
+        }
+        MemberPast own = members.getLast();
+        if (past().rebalances().stream().anyMatch(each -> each.fromMs() >= own.joinedMs())) {
+            return null;
+        }
+        return past().members().stream()
+                .filter(each -> each.instanceId().equals(own.instanceId()))
+                .filter(each -> each.leftMs() == own.joinedMs())
+                .findFirst()
+                .orElse(null);
     }
 
     /// Whether it joined in the current rebalance.

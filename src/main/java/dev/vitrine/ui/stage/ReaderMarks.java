@@ -125,6 +125,7 @@ final class ReaderMarks {
             passed = content.firstOnTheWay(id, position.consumer(), position.next());
             knownFrom = isKnown ? position.knownFrom() : Long.MAX_VALUE;
             reads.addAll(position.reads());
+            passed = hasJumped(id, position, committed) ? committed : passed;
             // In a lesson the last ones are still on their way to the consumer.
             for (long end = position.next(); !reads.isEmpty(); end = reads.removeLast().offset()) {
                 if (reads.getLast().offset() < passed || reads.getLast().offset() >= end) {
@@ -145,6 +146,15 @@ final class ReaderMarks {
                 passed,
                 knownFrom,
                 hue);
+    }
+
+    /// Whether a group has jumped over deleted records, and has read nothing since.
+    private boolean hasJumped(TopicPartition id, GroupPosition position, long committed) {
+        PartitionView view = content.snapshot().partition(id.topic(), id.partition());
+        ReplicaView log = view == null ? null : view.log(view.leader());
+        return log != null
+                && position.next() < log.logStartOffset()
+                && committed >= log.logStartOffset();
     }
 
     private static boolean has(List<ClientView> clients, String setting, String value) {
@@ -168,10 +178,7 @@ final class ReaderMarks {
             PartitionView view =
                     content.snapshot().partition(lag.id().topic(), lag.id().partition());
             ReplicaView log = view == null ? null : view.log(view.leader());
-            if (log != null
-                    && position.next() < log.logStartOffset()
-                    && lag.committed() >= log.logStartOffset()) {
-                // It has jumped over deleted records, and has read nothing since.
+            if (hasJumped(lag.id(), position, lag.committed())) {
                 return lag.committed();
             }
             long next = log == null ? position.next() : log.afterMarkers(position.next());
@@ -214,6 +221,14 @@ final class ReaderMarks {
         Box above = lines.above();
         Box ofLog = above == null || groups.isEmpty() ? lines.below(0) : above;
         words.ofLog(ofLog, cells, content.options(), contents);
+        KeyWords keys = new KeyWords(lines, content, contents);
+        BadRecordWords bad = new BadRecordWords(lines, content, contents);
+        keys.moved(lines.below(0), cells);
+        new TombstoneWords(lines, content.options()).draw(lines.below(0), cells);
+        new AgeLimit(lines, content).draw(lines.below(0));
+        if (groups.isEmpty()) {
+            bad.caption(lines.below(0));
+        }
         new NeverStored(lines, content, contents, cells).draw(lines.below(0));
         new BatchBrackets(lines, content, cells).draw(lines.below(0));
         boolean knowsCommits = content.options().explains(Term.COMMITTED_OFFSET);
@@ -225,6 +240,9 @@ final class ReaderMarks {
             }
         }
         for (int i = 0; i < groups.size(); i++) {
+            keys.order(lines.below(i), groups.get(i));
+            bad.draw(lines.below(i), groups.get(i));
+            new MissedRecords(lines, content.options()).draw(lines.below(i), groups.get(i));
             words.ofGroup(lines.below(i), groups.get(i));
             draw(lines, lines.below(i), groups.get(i), groups.size() > 1);
         }

@@ -125,7 +125,14 @@ record Readings(Reader reader, List<Cell> cells) {
         if (step.goesBack() || !(step.isRestart() || step.changesMember())) {
             return false;
         }
+        boolean passesDeleted =
+                cells.stream()
+                        .filter(cell -> cell.state() == RecordState.DELETED)
+                        .anyMatch(cell ->
+                                step.before.offset() < cell.offset()
+                                        && cell.offset() < step.after.offset());
         return reader.committed() >= step.after().offset()
+                && !passesDeleted
                 && (!skips(step) || reader.commitsFirst());
     }
 

@@ -21,12 +21,13 @@ import dev.vitrine.workload.RecordId;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.Function;
 
 /// Writes words at records: "skipped" and "×2" for a group, and for the log "stored twice", "sent
 /// later" and the state of a transaction. Neighbours share a word that is wider than a cell.
 record RecordWords(SignLines lines) {
     /// @param brief for a place where the text does not fit
-    private record Word(String id, String text, String brief, String tip, SignMeaning meaning) {}
+    record Word(String id, String text, String brief, String tip, SignMeaning meaning) {}
 
     /// @param cells those of the log, without truncated ones
     void ofLog(Box line, List<Cell> cells, StageOptions options, RecordContents contents) {
@@ -118,6 +119,11 @@ record RecordWords(SignLines lines) {
         return record == null || cell.part() == TransactionPart.ABORTED ? null : record.id();
     }
 
+    /// @param wordOf null for a cell without a word
+    void write(Box line, List<Cell> cells, Function<Cell, @Nullable Word> wordOf) {
+        CellRun.of(cells, wordOf).forEach(run -> draw(line, run));
+    }
+
     void ofGroup(Box line, Readings readings) {
         CellRun.of(readings.cells(), cell -> ofGroup(cell, readings))
                 .forEach(run -> draw(line, run));
@@ -155,7 +161,7 @@ record RecordWords(SignLines lines) {
                 : null;
     }
 
-    private void draw(Box line, CellRun<Word> run) {
+    void draw(Box line, CellRun<Word> run) {
         Word word = run.value();
         DrawingBuilder drawing = lines.drawing();
         double width = drawing.pillWidth(word.text);
@@ -173,11 +179,16 @@ record RecordWords(SignLines lines) {
         double widest = cells.width() + lines.track().window().pitch() * reach;
         for (String text : List.of(word.text, word.brief)) {
             double needed = Math.max(cells.width(), drawing.pillWidth(text));
-            if (needed <= widest && draw(around(cells, needed), text, run)) {
+            if (needed <= widest && draw(within(line, around(cells, needed)), text, run)) {
                 return;
             }
         }
         draw(cells, drawing.fit(word.brief, cells.width() - 2, TextStyle.STRONG), run);
+    }
+
+    /// Moves a word at the first cell into its line.
+    private static Box within(Box line, Box word) {
+        return SignLines.in(word, Math.max(line.x(), word.x()), word.width());
     }
 
     private static Box around(Box cells, double width) {

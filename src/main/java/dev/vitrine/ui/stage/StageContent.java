@@ -69,7 +69,7 @@ final class StageContent {
         this.snapshot = snapshot;
         this.nowMs = nowMs;
         this.options = options;
-        this.readingGroups = new ReadingGroups(snapshot);
+        this.readingGroups = new ReadingGroups(snapshot, options.references());
         this.brokers = snapshot.nodes().stream().filter(NodeView::broker).toList();
         this.controllers = MajorityFrame.controllers(snapshot, options);
         for (NodeView node : brokers) {

@@ -250,6 +250,11 @@ public final class StageLayout implements DrawingSource {
             rested = null;
             return empty(input, measure);
         }
+        if (GroupsSideBySide.isWanted(options)) {
+            rested = null;
+            motion.clear();
+            return new GroupsSideBySide(input, content, contents, measure).draw();
+        }
         if (chosen == null ? options.isLesson() : chosen == ZoomLevel.RECORDS) {
             makeRoomForReaders(content, input);
         }

@@ -132,12 +132,14 @@ record StageLogs(
     }
 
     /// Draws the segments, and the empty places where no words follow the last record.
-    private static void belowNamedCells(
-            PartitionView partition, LogDrawing drawn, @Nullable Box boxes) {
+    private void belowNamedCells(PartitionView partition, LogDrawing drawn, @Nullable Box boxes) {
         long to = drawn.track().window().to();
         if (boxes != null) {
+            boolean isCompacted =
+                    isCompacted(partition) && content.options().explains(Term.COMPACTION);
             SegmentBoxes segments =
-                    new SegmentBoxes(drawn.row(), drawn.track(), boxes.y(), boxes.bottom());
+                    new SegmentBoxes(
+                            drawn.row(), drawn.track(), boxes.y(), boxes.bottom(), isCompacted);
             segments.draw();
             to = segments.end();
         }

@@ -1,10 +1,12 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.SignMeaning;
 
@@ -92,6 +94,22 @@ public record StageOptions(
         return references.stream()
                 .filter(each -> each.sign() == meaning.sign())
                 .anyMatch(each -> each.subjects().stream().allMatch(meaning::isAbout));
+    }
+
+    /// Whether a text of the step refers to this sign at an offset of a partition.
+    boolean refersTo(Sign sign, TopicPartition id, long offset) {
+        Subject own = new Subject.OfPartition(id.topic(), id.partition());
+        for (Reference each : references) {
+            Range offsets = each.offsets();
+            if (each.sign() == sign
+                    && (offsets == null
+                            || (each.subjects().contains(own)
+                                    && offsets.from() <= offset
+                                    && offset < offsets.to()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean explains(Term term) {

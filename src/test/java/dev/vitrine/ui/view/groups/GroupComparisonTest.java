@@ -46,7 +46,7 @@ class GroupComparisonTest {
     }
 
     private static DrawnElement billing(Drawing drawing) {
-        return Objects.requireNonNull(drawing.element("compared-billing"));
+        return Objects.requireNonNull(drawing.element("group-billing"));
     }
 
     private static List<String> words(Drawing drawing) {
@@ -65,7 +65,10 @@ class GroupComparisonTest {
         List<String> words = words(draw("eager", List.of("billing")));
 
         assertThat(words).contains("orders-0", "orders-5", "Billing-1", "Billing-2", "Billing-3");
-        assertThat(words).contains("Billing-3 joins").filteredOn("nobody"::equals).isNotEmpty();
+        assertThat(words)
+                .contains("Billing-3 joins")
+                .filteredOn("nobody reads"::equals)
+                .isNotEmpty();
     }
 
     @Test

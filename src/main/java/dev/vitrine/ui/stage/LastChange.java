@@ -1,4 +1,4 @@
-package dev.vitrine.ui.view.groups;
+package dev.vitrine.ui.stage;
 
 import dev.vitrine.projection.snapshot.GroupHistory;
 import dev.vitrine.projection.snapshot.GroupHistory.Hold;
@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The last time that a member joined or left a group, and who read which partition until all
 /// partitions had a reader again.
@@ -109,10 +109,6 @@ record LastChange(
         return joined;
     }
 
-    long lengthMs() {
-        return settledMs - atMs;
-    }
-
     /// The longest time that a partition had no reader since the change; 0 if there has been only
     /// one member.
     long longestGapMs() {
@@ -134,12 +130,7 @@ record LastChange(
 
     /// How many partitions were taken from their readers since the change, however briefly.
     int stopped() {
-        int lost =
-                group.past().rebalances().stream()
-                        .filter(each ->
-                                each.isOpen() || each.toMs() > atMs || each.fromMs() >= atMs)
-                        .mapToInt(Rebalance::lost)
-                        .sum();
+        int lost = since().mapToInt(Rebalance::lost).sum();
         return member == null ? 0 : Math.min(lost, partitions());
     }
 
@@ -152,13 +143,28 @@ record LastChange(
         return member == null ? "" : nameOf(member.memberId());
     }
 
-    /// A member's name as on the stage: `ann` is `Ann`.
-    String nameOf(String memberId) {
+    /// How many rebalances there have been since the change.
+    long rebalances() {
+        return since().count();
+    }
+
+    private Stream<Rebalance> since() {
+        return group.past().rebalances().stream()
+                .filter(each -> each.isOpen() || each.toMs() > atMs || each.fromMs() >= atMs);
+    }
+
+    /// Empty for an unknown member.
+    String clientOf(String memberId) {
         return group.past().members().stream()
                 .filter(each -> each.memberId().equals(memberId))
                 .map(MemberPast::name)
                 .findFirst()
-                .map(name -> name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1))
                 .orElse("");
+    }
+
+    /// A member's name as on the stage: `ann` is `Ann`.
+    String nameOf(String memberId) {
+        String client = clientOf(memberId);
+        return client.isEmpty() ? "" : TurnControl.nameOf(client);
     }
 }

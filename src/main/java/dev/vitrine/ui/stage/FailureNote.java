@@ -1,0 +1,54 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ShownConsumer;
+
+import java.util.List;
+import java.util.Map;
+
+/// Says in plain words why a consumer has failed, or what it would do with a record that it cannot
+/// process.
+record FailureNote(NoteOnCard note, StageClient consumer) {
+    /// The exception of a program that cannot process a record.
+    static final String PROCESSING = "ProcessingException";
+
+    private static final Map<String, String> REASONS =
+            Map.of(
+                    PROCESSING,
+                    english("could not process a record"),
+                    "FencedInstanceIdException",
+                    english("a newer program has taken its name"),
+                    "UnreleasedInstanceIdException",
+                    english("refused: its name is in use"),
+                    "OffsetOutOfRangeException",
+                    english("its offset no longer exists"),
+                    "NoOffsetForPartitionException",
+                    english("it has no committed offset"));
+
+    /// @param hasRoom whether the card has room for a reason that no text refers to
+    List<CardPart> parts(boolean hasRoom) {
+        String reason = REASONS.get(note.client().exception());
+        if (reason != null) {
+            return hasRoom || note.isWanted(Sign.FAILURE)
+                    ? note.of(Sign.FAILURE, Ink.DANGER_TEXT, say(reason))
+                    : List.of();
+        }
+        ShownConsumer shown = new ShownConsumer(note.client().settings());
+        return shown.mayFail() && note.isWanted(Sign.ON_FAILURE)
+                ? note.of(Sign.ON_FAILURE, ClientColours.ink(consumer), plan(shown))
+                : List.of();
+    }
+
+    private static String plan(ShownConsumer shown) {
+        if (!shown.deadLetterTopic().isEmpty()) {
+            return say("copies what it cannot process to %s", shown.deadLetterTopic());
+        }
+        return shown.skipsFailures()
+                ? say("skips what it cannot process")
+                : say("stops at what it cannot process");
+    }
+}

@@ -1,0 +1,113 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.RecordText;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.GroupPosition.Read;
+import dev.vitrine.workload.RecordFate;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+
+/// Writes words at the records of a key that is in several partitions: where the key has moved, and
+/// in which order a group has read its records.
+record KeyWords(SignLines lines, StageContent content, RecordContents contents) {
+    /// At each record that is in another partition than the one before it with its key.
+    void moved(Box line, List<Cell> cells) {
+        new RecordWords(lines).write(line, cells, this::moved);
+    }
+
+    private RecordWords.@Nullable Word moved(Cell cell) {
+        RecordFate record = wanted(Sign.MOVED, cell);
+        if (record == null) {
+            return null;
+        }
+        List<RecordFate> all = new KeyedRecords(content, contents).withKeyOf(record);
+        int place = all.indexOf(record);
+        if (place < 1 || all.get(place - 1).partition() == record.partition()) {
+            return null;
+        }
+        String former =
+                new TopicPartition(record.topic(), all.get(place - 1).partition()).toString();
+        return new RecordWords.Word(
+                "moved",
+                say("key moved"),
+                say("moved"),
+                say(
+                        "The key %s was in %s before",
+                        RecordText.onCell(Objects.requireNonNull(cell.record())), former),
+                SignMeaning.of(Sign.MOVED, Ink.WARNING_TEXT, lines.replica()));
+    }
+
+    void order(Box line, Readings readings) {
+        new RecordWords(lines)
+                .write(line, readings.cells(), cell -> order(cell, readings.reader()));
+    }
+
+    private RecordWords.@Nullable Word order(Cell cell, ReaderMarks.Reader reader) {
+        RecordFate record = wanted(Sign.KEY_ORDER, cell);
+        List<RecordFate> all =
+                record == null ? List.of() : new KeyedRecords(content, contents).withKeyOf(record);
+        if (record == null
+                || all.stream().allMatch(each -> each.partition() == record.partition())) {
+            return null;
+        }
+        String group = reader.group().name();
+        boolean isNewest = all.getLast().equals(record);
+        String age = isNewest ? say("newer") : say("older");
+        String fate = isNewest ? ofNewest(group, all) : ofOlder(group, record, all.getLast());
+        String text = fate.isEmpty() ? age : age + ": " + fate;
+        Ink ink = fate.isEmpty() ? reader.textInk() : Ink.DANGER_TEXT;
+        return new RecordWords.Word(
+                "key-order-" + group,
+                text,
+                fate.isEmpty() ? age : fate,
+                text,
+                reader.meaning(Sign.KEY_ORDER, ink, lines.replica()));
+    }
+
+    private String ofNewest(String group, List<RecordFate> all) {
+        boolean hasOvertaken =
+                read(group, all.getLast()) != null
+                        && all.stream()
+                                .map(each -> read(group, each))
+                                .anyMatch(read -> read == null || read.isLate());
+        return hasOvertaken ? say("read first") : "";
+    }
+
+    private String ofOlder(String group, RecordFate record, RecordFate newest) {
+        Read read = read(group, record);
+        if (read == null) {
+            return read(group, newest) == null ? "" : say("still waits");
+        }
+        return read.isLate() ? say("read last") : "";
+    }
+
+    /// The group's first read of a record; null for none.
+    private @Nullable Read read(String group, RecordFate record) {
+        GroupPosition position =
+                contents.position(group, new TopicPartition(record.topic(), record.partition()));
+        return position == null
+                ? null
+                : position.reads().stream()
+                        .filter(read -> record.id().equals(read.id()))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /// The record of a cell, if a text of the step refers to this sign at it.
+    private @Nullable RecordFate wanted(Sign sign, Cell cell) {
+        return content.options().refersTo(sign, lines.log().row().log().id(), cell.offset())
+                ? new KeyedRecords(content, contents).in(cell)
+                : null;
+    }
+}

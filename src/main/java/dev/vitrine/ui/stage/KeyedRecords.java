@@ -1,0 +1,50 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.RecordId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/// Finds the acknowledged records of a topic that have a key.
+record KeyedRecords(StageContent content, RecordContents contents) {
+    /// Of each producer only so many of the newest records count.
+    private static final int RECORDS_MAX = 64;
+
+    /// In the order in which the producer sent them.
+    List<RecordFate> of(String producer) {
+        ClientView view = content.snapshot().client(producer);
+        Produced results = view == null ? null : view.produced();
+        long sent = results == null ? 0 : results.sent();
+        List<RecordFate> fates = new ArrayList<>();
+        for (long n = Math.max(1, sent - RECORDS_MAX + 1); n <= sent; n++) {
+            RecordFate fate = contents.fate(new RecordId(producer, n));
+            if (fate != null && fate.isAcknowledged() && fate.key() != null) {
+                fates.add(fate);
+            }
+        }
+        return fates;
+    }
+
+    /// The record of a cell; null if it is unknown.
+    @Nullable RecordFate in(Cell cell) {
+        RecordRow row = cell.record();
+        RecordId id = row == null ? null : row.id();
+        return id == null ? null : contents.fate(id);
+    }
+
+    /// The records that a record's producer sent with the same key, itself included.
+    List<RecordFate> withKeyOf(RecordFate record) {
+        return of(record.id().producer()).stream()
+                .filter(each -> Objects.equals(each.key(), record.key()))
+                .filter(each -> each.topic().equals(record.topic()))
+                .toList();
+    }
+}

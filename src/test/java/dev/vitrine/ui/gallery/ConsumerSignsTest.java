@@ -1,0 +1,359 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.event.Event.GroupMember;
+import dev.vitrine.event.Event.RebalanceStep;
+import dev.vitrine.event.Reason;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Links;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.workload.RecordId;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The signs that say why a consumer began, failed, stopped or missed records.
+class ConsumerSignsTest {
+    private final ClusterScript script = new ClusterScript();
+    private final Records records = new Records();
+    private final List<ReceivedRecord> received = new ArrayList<>();
+    private RecordContents contents = records;
+
+    /// The records of the shop, and what the kitchen has read of them.
+    private static final class Records implements RecordContents.Fixed {
+        private final List<RecordFate> fates = new ArrayList<>();
+        private final Map<String, RecordRow> rows = new HashMap<>();
+        private final Map<TopicPartition, GroupPosition> positions = new HashMap<>();
+
+        @Override
+        public @Nullable RecordRow row(ReplicaView log, long offset) {
+            return rows.get(log.id() + "@" + offset);
+        }
+
+        @Override
+        public boolean isGap(ReplicaView log, long offset) {
+            return false;
+        }
+
+        @Override
+        public @Nullable RecordFate fate(RecordId id) {
+            return fates.stream().filter(each -> each.id().equals(id)).findFirst().orElse(null);
+        }
+
+        @Override
+        public @Nullable GroupPosition position(String group, TopicPartition partition) {
+            return positions.get(partition);
+        }
+    }
+
+    ConsumerSignsTest() {
+        script.nodes(1);
+        script.controller(1, 1);
+    }
+
+    private void orders(int partitions) {
+        script.topic("orders", Stream.generate(() -> List.of(1)).limit(partitions).toList());
+        script.producer("shop", "orders", Map.of());
+    }
+
+    /// The texts of a sign while a text refers to it, and to other signs.
+    private List<String> texts(Sign sign, Sign... others) {
+        List<Reference> references =
+                Stream.concat(Stream.of(sign), Stream.of(others))
+                        .map(each -> new Reference("", "", "", true, "", each, List.of(), null))
+                        .toList();
+        DrawingInput input =
+                new DrawingInput(
+                        script.snapshot(),
+                        script.nowMs(),
+                        1_280,
+                        500,
+                        0,
+                        null,
+                        Theme.DARK.palette());
+        Drawing drawing =
+                Fx.on(() -> {
+                    StageLayout stage = new StageLayout();
+                    stage.setContents(contents);
+                    stage.setReceived((_, _, _) -> received);
+                    stage.setOptions(
+                            new StageOptions(
+                                    true,
+                                    EnumSet.allOf(Term.class),
+                                    List.of(),
+                                    Links.CLEAR,
+                                    references,
+                                    null));
+                    return stage.draw(input, new FontMeasure());
+                });
+        return drawing.elements().stream()
+                .filter(each -> each.value() instanceof SignMeaning it && it.sign() == sign)
+                .map(DrawnElement::text)
+                .map(text -> text.replace('\n', ' '))
+                .toList();
+    }
+
+    private void send(String topic, int partition, long offset, String key, String value) {
+        RecordId id = new RecordId("shop", records.fates.size() + 1L);
+        records.fates.add(
+                new RecordFate(
+                        id,
+                        topic,
+                        key,
+                        partition,
+                        offset,
+                        RecordFate.State.ACKNOWLEDGED,
+                        "",
+                        1,
+                        0,
+                        true,
+                        RecordFate.Trace.NONE));
+        records.rows.put(
+                topic + "-" + partition + "@" + offset,
+                new RecordRow(offset, 0, ClusterScript.START_MS, key, value, "", "", -1, null, id));
+        script.grow(topic, partition, 1);
+        script.produced("shop", id.number(), id.number(), 0, 0);
+    }
+
+    private void kitchen(String state, int generation, GroupMember... members) {
+        script.group(1, "kitchen", "classic", state, generation, "range", List.of(members));
+    }
+
+    private static GroupMember member(String client, Integer... partitions) {
+        return ClusterScript.member(client, "orders", partitions);
+    }
+
+    private void joins(String client, String instance) {
+        script.emit(
+                new Event.GroupMemberJoined(
+                        1, script.nowMs(), "kitchen", client + "-id", client, instance));
+    }
+
+    private void reports(String client, RebalanceStep step, Integer... partitions) {
+        script.emit(
+                new Event.ConsumerRebalanced(
+                        Event.OUTSIDE,
+                        script.nowMs(),
+                        client,
+                        "kitchen",
+                        client + "-id",
+                        1,
+                        step,
+                        Map.of("orders", List.of(partitions))));
+    }
+
+    private void annReads(Map<String, String> settings, Integer... partitions) {
+        script.consumer("ann", "orders", "kitchen", settings);
+        script.connect("ann", 1, "apache-kafka-java");
+        joins("ann", settings.getOrDefault("group.instance.id", ""));
+        kitchen("PreparingRebalance", 0, member("ann"));
+        kitchen("Stable", 1, member("ann", partitions));
+        reports("ann", RebalanceStep.ASSIGNED, partitions);
+        script.pass(100);
+    }
+
+    private void benJoins() {
+        script.consumer("ben", "orders", "kitchen");
+        joins("ben", "");
+        kitchen("PreparingRebalance", 1, member("ann", 0, 1), member("ben"));
+    }
+
+    private void annAndBenShare() {
+        kitchen("Stable", 2, member("ann", 0), member("ben", 1));
+        reports("ann", RebalanceStep.ASSIGNED, 0);
+        reports("ben", RebalanceStep.ASSIGNED, 1);
+        script.pass(100);
+    }
+
+    @Test
+    void resetCountsOnlyForAConsumerThatAskedForTheEndsOfTheLog() {
+        orders(1);
+        annReads(Map.of("auto.offset.reset", "latest"), 0);
+        script.ask("ann", 1, "FETCH", "");
+        assertThat(texts(Sign.START))
+                .containsExactly(
+                        "auto.offset.reset latest not used: it went on at its committed offset");
+
+        script.ask("ann", 1, "LIST_OFFSETS", "");
+        assertThat(texts(Sign.START).getFirst())
+                .endsWith("nothing was committed, so it began at the end");
+
+        script.answer("ann", 1, "FETCH", "OFFSET_OUT_OF_RANGE");
+        assertThat(texts(Sign.START).getFirst())
+                .endsWith("its offset was deleted, so it began at the end");
+    }
+
+    @Test
+    void recordThatBlocksTheGroupIsMarkedUntilAnotherConsumerStarts() {
+        orders(1);
+        annReads(Map.of("failsOn", "???"), 0);
+        send("orders", 0, 0, "Ann", "???");
+        assertThat(texts(Sign.FAILURE)).isEmpty();
+
+        script.emit(
+                new Event.ClientStopped(
+                        Event.OUTSIDE,
+                        script.nowMs(),
+                        "ann",
+                        new Reason.ClientFailed("ProcessingException", "")));
+        assertThat(texts(Sign.FAILURE))
+                .containsExactlyInAnyOrder("failed here", "could not process a record");
+
+        script.pass(100);
+        script.consumer("ben", "orders", "kitchen");
+        assertThat(texts(Sign.FAILURE)).containsExactly("could not process a record");
+    }
+
+    @Test
+    void recordIsCopiedOnlyWhenTheDeadLetterTopicHasIt() {
+        orders(1);
+        script.topic("unreadable", List.of(List.of(1)));
+        annReads(Map.of("failsOn", "???", "deadLetterTopic", "unreadable"), 0);
+        send("orders", 0, 0, "Ann", "??? 1");
+        send("orders", 0, 1, "Ben", "??? 2");
+        assertThat(texts(Sign.DEAD_LETTER))
+                .containsExactly("dead-letter topic: copies of what Ann cannot process");
+
+        send("unreadable", 0, 0, "Ben", "??? 2");
+
+        assertThat(texts(Sign.DEAD_LETTER)).containsOnlyOnce("copied");
+        assertThat(texts(Sign.ON_FAILURE))
+                .containsExactly("copies what it cannot process to unreadable");
+    }
+
+    @Test
+    void keyInTwoPartitionsShowsWhichRecordWasReadFirst() {
+        orders(2);
+        annReads(Map.of(), 0, 1);
+        send("orders", 0, 0, "Ann", "soup");
+        send("orders", 1, 0, "Ann", "cake");
+        assertThat(texts(Sign.MOVED)).containsExactly("key moved");
+        assertThat(texts(Sign.KEY_ORDER)).containsExactly("older", "newer");
+
+        reads(1, 2, false);
+        assertThat(texts(Sign.KEY_ORDER))
+                .containsExactly("older: still waits", "newer: read first");
+
+        reads(0, 1, true);
+        assertThat(texts(Sign.KEY_ORDER)).containsExactly("older: read last", "newer: read first");
+
+        reads(0, 1, false);
+        assertThat(texts(Sign.KEY_ORDER)).containsExactly("older", "newer");
+    }
+
+    private void reads(int partition, long number, boolean isLate) {
+        GroupPosition.Read read =
+                new GroupPosition.Read("ann", 0, new RecordId("shop", number), isLate);
+        records.positions.put(
+                new TopicPartition("orders", partition), new GroupPosition(List.of(read), 0));
+    }
+
+    @Test
+    void remainderIsThePartitionThatKafkasProducerChooses() {
+        orders(3);
+        send("orders", 2, 0, "Ann", "soup");
+
+        assertThat(texts(Sign.REMAINDER).getFirst()).contains("÷ 3").endsWith("→ 2");
+    }
+
+    @Test
+    void tableHasTheLastValuesAndMarksAKeyThatTheLogHasLost() {
+        orders(1);
+        annReads(Map.of(), 0);
+        send("orders", 0, 0, "tea", "3 €");
+        received.add(new ReceivedRecord(1, 0, "tea", "2 €", false));
+        received.add(new ReceivedRecord(2, 1, "rice", "7 €", false));
+        received.add(new ReceivedRecord(3, 2, "tea", "3 €", false));
+        script.consumed("ann", 3);
+        assertThat(texts(Sign.TABLE).getFirst())
+                .endsWith("tea: 3 € rice: 7 € wrong: the log has no rice");
+
+        received.add(new ReceivedRecord(4, 3, "rice", null, false));
+
+        assertThat(texts(Sign.TABLE).getFirst()).endsWith("tea: 3 €");
+    }
+
+    @Test
+    void onlyDeletedRecordsWithoutAReadAreMissed() {
+        orders(1);
+        annReads(Map.of(), 0);
+        script.grow("orders", 0, 6);
+        contents =
+                new CannedRecords()
+                        .compacted(Set.of(0L, 1L, 2L, 3L), Set.of())
+                        .reads("kitchen", "ann", 1);
+
+        assertThat(texts(Sign.MISSED)).containsExactly("kitchen never read these 3");
+    }
+
+    @Test
+    void staticMemberTakesThePlaceOfTheOneWithItsName() {
+        orders(1);
+        annReads(Map.of("group.instance.id", "stove"), 0);
+        assertThat(texts(Sign.SAME_PLACE)).isEmpty();
+
+        script.consumer("tom", "orders", "kitchen", Map.of("group.instance.id", "stove"));
+        joins("tom", "stove");
+        kitchen("Stable", 1, member("tom", 0));
+
+        assertThat(texts(Sign.SAME_PLACE)).containsExactly("same name: it took the place of Ann");
+    }
+
+    @Test
+    void stopWithinOneMillisecondIsShown() {
+        orders(2);
+        annReads(Map.of(), 0, 1);
+        assertThat(texts(Sign.NOBODY_READS, Sign.READERS)).isEmpty();
+
+        benJoins();
+        reports("ann", RebalanceStep.REVOKED, 0, 1);
+        annAndBenShare();
+
+        assertThat(texts(Sign.NOBODY_READS, Sign.READERS)).hasSize(2);
+        assertThat(texts(Sign.READERS)).containsExactly("Ann", "Ann", "Ann", "Ben");
+        assertThat(texts(Sign.GAVE_UP, Sign.READERS))
+                .containsExactly("Ann gave up 2, and got 1 back");
+    }
+
+    @Test
+    void partitionThatItsMemberKeepsDoesNotStop() {
+        orders(2);
+        annReads(Map.of(), 0, 1);
+
+        benJoins();
+        script.pass(5_000);
+        reports("ann", RebalanceStep.REVOKED, 1);
+        annAndBenShare();
+
+        assertThat(texts(Sign.READERS)).containsExactly("Ann", "Ann", "Ben");
+        assertThat(texts(Sign.GAVE_UP, Sign.READERS)).containsExactly("Ann read on");
+        assertThat(texts(Sign.NEW_MEMBER, Sign.READERS)).containsExactly("Ben (new) had to wait");
+    }
+}
