@@ -8,6 +8,7 @@ import java.util.Optional;
 /// A part of the stage's drawing that a lesson's text can refer to, see [Reference].
 public enum Sign {
     RECORDS("the cells of records in a log"),
+    OFFSETS("the numbers below the records of a log"),
     LEADER("the word that marks a leader"),
     TOOK_OVER("the words at a leader while the broker that usually leads is down"),
     FOLLOWER("the word that marks a follower"),
@@ -73,6 +74,9 @@ public enum Sign {
     REPLICA_LIST("the list of a partition's replicas"),
     NO_REPLICA("the words on a broker without any replica"),
     ONLY_REPLICA("the words at a topic that has only one replica"),
+    PORT("the port of a broker"),
+    INTERNAL_TOPIC("the line with the internal topics of a broker"),
+    COORDINATOR("the words on a broker that coordinates transactions"),
     RACK("the rack of a broker"),
     READS_FROM("the rack that a consumer names, and the broker that it reads from"),
     MAJORITY("the frame around the controllers"),

@@ -90,7 +90,7 @@ final class WelcomeJourneyTest {
     @Tag("slow")
     void returningUserGoesOnWhereTheyWere() {
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
-            Await.until("the next lesson", () -> !text(open, "#main-button").isEmpty());
+            awaitText(open, "#main-button", "Start “The first record”");
             open.robot.type(KeyCode.SPACE);
             LessonModel lesson = open.window().lesson();
             Await.until(

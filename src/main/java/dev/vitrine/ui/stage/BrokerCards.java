@@ -13,6 +13,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
@@ -301,6 +302,13 @@ final class BrokerCards {
                         say("%s on broker %s", words, node.id()),
                         new Box(card.x() + padding(), y - FOOT_LINE / 2, room, FOOT_LINE),
                         new Subject.OfNode(node.id())));
+        SignMeaning meaning =
+                SignMeaning.of(Sign.INTERNAL_TOPIC, Ink.ACCENT, new Subject.OfNode(node.id()));
+        if (content.options().refersTo(meaning)) {
+            double width = Math.min(room, drawing.width(written, TextStyle.SMALL));
+            Box box = new Box(card.x() + padding(), y - FOOT_LINE / 2, width, FOOT_LINE);
+            drawing.sign("internal-sign-" + node.id(), written, box, meaning);
+        }
     }
 
     private String internal(NodeView node) {

@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -9,10 +10,12 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.DeletedPlaces;
 import dev.vitrine.ui.log.Detail;
@@ -112,6 +115,7 @@ record StageLogs(
             new OutOfDateWords(row, track).draw();
             if (room.hasLinesBelow) {
                 labelNamedCells(labels, room.box);
+                offsetsSign(drawn);
             }
             new StageLogElements(drawn).add();
         } else {
@@ -250,6 +254,23 @@ record StageLogs(
         }
         if (content.options().coloursEpochs()) {
             labels.epochNames(top + RecordMeasures.OFFSETS + RecordMeasures.MARK / 2);
+        }
+    }
+
+    /// The numbers below the cells are an element only while a text refers to them.
+    private void offsetsSign(LogDrawing drawn) {
+        ReplicaView log = drawn.row().log();
+        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
+        SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica);
+        OffsetWindow window = drawn.track().window();
+        long end = Math.min(window.to(), log.logEndOffset());
+        StageOptions options = content.options();
+        if (end > window.from() && options.explains(Term.OFFSET) && options.refersTo(meaning)) {
+            Box cells = drawn.track().cell(window.from()).union(drawn.track().cell(end - 1));
+            double centreY = cells.bottom() + RecordMeasures.READ + RecordMeasures.OFFSETS / 2;
+            double side = NamedElements.SIDE_MIN;
+            Box box = new Box(cells.x(), centreY - side / 2, cells.width(), side);
+            drawing.sign(drawn.row().id("offsets"), "", box, meaning);
         }
     }
 

@@ -33,6 +33,15 @@ record TopicWords(CardWords words) {
             if (refersTo(Sign.AUTO_CREATE, subject) && broker.isUp()) {
                 autoCreate(broker, subject);
             }
+            if (refersTo(Sign.PORT, subject) && broker.brokerPort() > 0) {
+                SignMeaning meaning = SignMeaning.of(Sign.PORT, Ink.ACCENT, subject);
+                String text = say("port %s", broker.brokerPort());
+                words.inHeader(
+                        broker.id(), new Pill("listens-" + broker.id(), meaning, false, text));
+            }
+            if (refersTo(Sign.COORDINATOR, subject) && broker.isUp()) {
+                coordinator(broker, subject);
+            }
         }
     }
 
@@ -92,6 +101,20 @@ record TopicWords(CardWords words) {
         String text = isOff ? say("creates no topics by itself") : say("creates topics by itself");
         SignMeaning meaning = SignMeaning.of(Sign.AUTO_CREATE, ink, subject);
         words.inHeader(broker.id(), new Pill("auto-create-" + broker.id(), meaning, isOff, text));
+    }
+
+    private void coordinator(NodeView broker, Subject subject) {
+        if (content().snapshot().transactions().stream()
+                .anyMatch(each -> each.coordinator() == broker.id())) {
+            SignMeaning meaning = SignMeaning.of(Sign.COORDINATOR, Ink.ACCENT, subject);
+            words.inHeader(
+                    broker.id(),
+                    new Pill(
+                            "coordinator-" + broker.id(),
+                            meaning,
+                            true,
+                            say("transaction coordinator")));
+        }
     }
 
     private StageContent content() {
