@@ -59,8 +59,8 @@ final class Play implements Callable<Integer> {
     @Option(
             names = "--check",
             description =
-                    "Exit with code 1 if a fact does not hold or the stage does not show"
-                            + " what a text refers to, and say which one.")
+                    "Exit with code 1 if a fact does not hold, a control breaks its promise, or the"
+                            + " stage does not show what a text refers to, and say which one.")
     private boolean check;
 
     @Mixin private PictureOptions pictures = new PictureOptions();
@@ -191,6 +191,7 @@ final class Play implements Callable<Integer> {
         Player player = Player.open(parsed, chosen, hub, adjust);
         player.run().cluster().clock().setSlowdown(slowdown());
         player.setHurrying(speed == null);
+        player.setTriesControls(check);
         player.setWaitMsMax(patience * 1_000L);
         return player;
     }

@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
 /// @param notes what only the speaker of a lecture reads; may be empty
 /// @param values the expressions in the step's texts, by their text between the braces
 /// @param references the phrases of the step's texts that refer to the stage
+/// @param trial the controls and references of what the student can try
 public record Guidance(
         String turn,
         @Nullable ParsedExpression turnUntil,
@@ -34,7 +35,8 @@ public record Guidance(
         String repeat,
         String notes,
         Map<String, ParsedExpression> values,
-        List<Reference> references) {
+        List<Reference> references,
+        Trial trial) {
     public static final Guidance NONE = new Guidance("", false, List.of());
 
     public Guidance {
@@ -44,7 +46,7 @@ public record Guidance(
 
     /// For texts without values.
     public Guidance(String turn, boolean running, List<Term> introduces) {
-        this(turn, null, running, false, introduces, "", "", Map.of(), List.of());
+        this(turn, null, running, false, introduces, "", "", Map.of(), List.of(), Trial.NONE);
     }
 
     /// This guidance with the present values.
@@ -58,7 +60,8 @@ public record Guidance(
                 repeat,
                 change.apply(notes),
                 values,
-                references.stream().map(each -> each.withValues(change, facts)).toList());
+                references.stream().map(each -> each.withValues(change, facts)).toList(),
+                trial.withValues(change, facts));
     }
 
     public boolean isStudentsTurn() {

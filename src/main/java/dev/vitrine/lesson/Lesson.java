@@ -159,16 +159,13 @@ public record Lesson(
 
         /// This step with the present values in its texts.
         public Step withValues(ExpressionEvaluator facts) {
-            if (guidance.values().isEmpty() && guidance.references().isEmpty()) {
-                return this;
-            }
             UnaryOperator<String> filled =
                     text -> TextWithValues.of(text, guidance.values(), facts);
             return new Step(
                     filled.apply(narration),
                     directive,
                     lets,
-                    question == null ? null : question.withTexts(filled),
+                    question == null ? null : question.withValues(filled, facts),
                     actions,
                     waits,
                     expectations,
@@ -263,6 +260,14 @@ public record Lesson(
         return chapters.stream()
                 .flatMap(chapter -> chapter.steps.stream())
                 .anyMatch(step -> !step.guidance.references().isEmpty());
+    }
+
+    /// What the student can try after the last step.
+    public Trial trial() {
+        return chapters.stream()
+                .flatMap(chapter -> chapter.steps.stream())
+                .map(step -> step.guidance.trial())
+                .reduce(Trial.NONE, (_, later) -> later);
     }
 
     public int steps() {

@@ -1,7 +1,7 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.ParsedExpression;
-import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,36 +17,40 @@ public sealed interface Question {
     default Question withText(String text) {
         return switch (this) {
             case OfChoice(String _, var choices) -> new OfChoice(text, choices);
-            case OfNumber(String _, var number) -> new OfNumber(text, number);
+            case OfNumber(String _, var number, var offsets) -> new OfNumber(text, number, offsets);
             case OfBroker(String _, var broker) -> new OfBroker(text, broker);
         };
     }
 
-    /// This question with changed texts.
-    default Question withTexts(UnaryOperator<String> change) {
+    /// This question with the present values in its texts and places.
+    default Question withValues(UnaryOperator<String> change, ExpressionEvaluator facts) {
         return switch (this) {
             case OfChoice(String text, var choices) ->
                     new OfChoice(
                             change.apply(text),
-                            choices.stream()
-                                    .map(choice ->
-                                            new Choice(
-                                                    change.apply(choice.text),
-                                                    choice.thing,
-                                                    choice.rightIf))
-                                    .toList());
-            case OfNumber(String text, var number) -> new OfNumber(change.apply(text), number);
-            case OfBroker(String text, var broker) -> new OfBroker(change.apply(text), broker);
+                            choices.stream().map(each -> each.withValues(change, facts)).toList());
+            case OfNumber _, OfBroker _ -> withText(change.apply(text()));
         };
     }
 
     /// Exactly one of the choices must be right.
     record OfChoice(String text, List<Choice> choices) implements Question {}
 
-    /// @param thing clicking this on the stage chooses the answer; null for none
-    record Choice(String text, @Nullable Subject thing, ParsedExpression rightIf) {}
+    /// @param place clicking this on the stage chooses the answer; null for none
+    record Choice(String text, @Nullable Place place, ParsedExpression rightIf) {
+        private Choice withValues(UnaryOperator<String> change, ExpressionEvaluator facts) {
+            return new Choice(
+                    change.apply(text), place == null ? null : place.known(facts), rightIf);
+        }
+    }
 
-    record OfNumber(String text, ParsedExpression number) implements Question {}
+    /// @param offsets if the number is an offset, those that the student can click, in order and of
+    ///   one partition; otherwise empty
+    record OfNumber(String text, ParsedExpression number, List<Spot> offsets) implements Question {
+        public OfNumber(String text, ParsedExpression number) {
+            this(text, number, List.of());
+        }
+    }
 
     /// The student clicks a broker or types its id.
     record OfBroker(String text, ParsedExpression broker) implements Question {}

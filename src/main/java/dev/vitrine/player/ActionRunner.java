@@ -24,7 +24,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /// Runs the actions of a lesson and waits until they have taken effect. An action whose effect is
-/// already there is not run again. Only the player's thread may use it.
+/// already there is not run again. Only the player's thread may use it, and after the lesson the
+/// [TrialRun].
 final class ActionRunner {
     /// How long the cluster may need to become ready.
     static final Duration READY_MAX = Duration.ofSeconds(60);

@@ -35,7 +35,7 @@ final class AnswerChecker {
                 yield new AnswerResult(
                         question, given, right.getFirst(), text(question, right.getFirst()));
             }
-            case Question.OfNumber(String _, ParsedExpression number) ->
+            case Question.OfNumber(String _, ParsedExpression number, var _) ->
                     verdict(question, given, evaluator, number);
             case Question.OfBroker(String _, ParsedExpression broker) ->
                     verdict(question, given, evaluator, broker);

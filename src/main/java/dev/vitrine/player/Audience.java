@@ -132,5 +132,8 @@ public interface Audience {
     /// @throws InterruptedException when the lesson must end
     default void awaitContinue() throws InterruptedException {}
 
+    /// The player has pressed the controls of the last step, see [Player#setTriesControls].
+    default void onTried(Step last) {}
+
     default void onEnd(Outcome outcome) {}
 }

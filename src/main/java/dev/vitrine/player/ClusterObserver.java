@@ -27,8 +27,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /// Observes the cluster of a lesson: computes conditions now, or waits until they are true. Only
-/// the player's thread may use it. All time limits are in the cluster's time. If time is paused and
-/// there is no user to resume it, a wait ends, too.
+/// the player's thread may use it, and after the lesson the [TrialRun]. All time limits are in the
+/// cluster's time. If time is paused and there is no user to resume it, a wait ends, too.
 final class ClusterObserver implements AutoCloseable {
     /// How long a node may need to read its log, by the wall clock.
     private static final long ANSWER_MS_MAX = 1_000;

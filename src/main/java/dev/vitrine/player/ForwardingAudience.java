@@ -141,6 +141,11 @@ public abstract class ForwardingAudience implements Audience {
     }
 
     @Override
+    public void onTried(Step last) {
+        next().onTried(last);
+    }
+
+    @Override
     public void onEnd(Outcome outcome) {
         next().onEnd(outcome);
     }

@@ -6,6 +6,7 @@ import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Binding;
+import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Expectation.When;
 import dev.vitrine.lesson.FactResult;
@@ -61,6 +62,7 @@ public final class Player implements AutoCloseable {
     private final ActionRunner runner;
     private final Repairs repairs;
     private final StepActions stepActions;
+    private final TrialRun trial;
 
     /// Null for a lesson of steps.
     private final @Nullable ChallengeRun challenge;
@@ -68,6 +70,7 @@ public final class Player implements AutoCloseable {
     private final List<FactResult> results = new ArrayList<>();
     private final Map<String, String> answers = new TreeMap<>();
     private long waitMsMax = Wait.WITHIN_MS_MAX;
+    private boolean triesControls;
 
     private Player(Lesson lesson, LiveRun run, SnapshotFeed feed) {
         this.lesson = lesson;
@@ -84,6 +87,7 @@ public final class Player implements AutoCloseable {
         this.stepActions =
                 new StepActions(
                         cluster, workload, actionLog, observer, effects, script, runner, repairs);
+        this.trial = new TrialRun(observer, runner);
         this.challenge =
                 lesson.challenge() == null
                         ? null
@@ -145,6 +149,11 @@ public final class Player implements AutoCloseable {
         observer.setHurrying(isHurrying);
     }
 
+    /// Lets the lesson press its controls after the last step, and fail if one breaks its promise.
+    public void setTriesControls(boolean tries) {
+        triesControls = tries;
+    }
+
     /// Waits for the next event, or at most this long by the wall clock. For the audience, on the
     /// player's thread.
     public void awaitMore(long msMax) throws InterruptedException {
@@ -155,7 +164,8 @@ public final class Player implements AutoCloseable {
     ///
     /// @throws InterruptedException when the thread is interrupted, which ends the lesson
     public Outcome play(Audience audience) throws InterruptedException {
-        try (observer) {
+        // The controls need the state after the lesson, too.
+        try (var _ = lesson.trial().hasControls() ? null : observer) {
             observer.setAudience(audience);
             return playAll(audience);
         }
@@ -173,6 +183,12 @@ public final class Player implements AutoCloseable {
             int number = 0;
             for (Chapter chapter : lesson.chapters()) {
                 playChapter(++number, chapter, audience);
+            }
+            if (triesControls && lesson.trial().hasControls()) {
+                Step last =
+                        lesson.chapters().getLast().steps().getLast().withValues(observer.facts());
+                trial.check(last.guidance().trial(), waitMsMax, audience);
+                audience.onTried(last);
             }
         } catch (LessonFailedException
                 | ClusterException
@@ -462,6 +478,11 @@ public final class Player implements AutoCloseable {
     /// @throws LessonFailedException if it does not take effect
     public void execute(Action action, boolean scripted) throws InterruptedException {
         runner.execute(action, scripted);
+    }
+
+    /// A user presses a control after the lesson. Returns when its actions have taken effect.
+    public void press(Control control) throws InterruptedException {
+        trial.press(control);
     }
 
     /// Stops the clients and the cluster. A running lesson must be interrupted first.

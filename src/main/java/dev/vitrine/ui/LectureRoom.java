@@ -23,7 +23,9 @@ record LectureRoom(
     @Override
     public void goOn() {
         boolean isChallenge = model.challenge().challenge() != null;
-        if (model.phaseProperty().get() == Phase.FINISHED && !isChallenge) {
+        if (model.phaseProperty().get() == Phase.FINISHED
+                && !isChallenge
+                && !model.trial().isShown()) {
             lessons.startNext();
         } else {
             layout.view().press();

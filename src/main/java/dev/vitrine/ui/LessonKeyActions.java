@@ -57,6 +57,9 @@ record LessonKeyActions(
 
     @Override
     public boolean answer(int place) {
+        if (layout.isShown() && model.trial().isShown()) {
+            return layout.view().select(place);
+        }
         ShownQuestion asked = model.questionProperty().get();
         if (asked == null || !asked.waits()) {
             return false;

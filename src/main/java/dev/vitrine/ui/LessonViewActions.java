@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.course.Challenges;
 import dev.vitrine.ui.course.LessonLayout;
@@ -51,6 +52,12 @@ record LessonViewActions(
     @Override
     public void showMoment(double share) {
         lessons.review().showMoment(share);
+    }
+
+    @Override
+    public void tryOut(Control control) {
+        lessons.review().showPresent();
+        layout.get().tryOut(control);
     }
 
     @Override

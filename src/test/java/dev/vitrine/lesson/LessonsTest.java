@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/// Plays every shipped lesson and the template once, each on its own cluster.
-/// `-Dlessons=epochs,racks` selects lessons.
+/// Plays every shipped lesson and the template once, each on its own cluster, and then presses its
+/// controls. `-Dlessons=epochs,racks` selects lessons.
 final class LessonsTest {
     private static final Path SCENARIOS = Path.of("scenarios");
 
@@ -58,6 +58,7 @@ final class LessonsTest {
                 lesson,
                 lesson.timings(),
                 player -> {
+                    player.setTriesControls(true);
                     StepsOnStage steps = new StepsOnStage(player);
                     STAGES.put(lesson.id(), steps);
                     return steps;

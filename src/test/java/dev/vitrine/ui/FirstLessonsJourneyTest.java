@@ -3,8 +3,8 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.model.Ending;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Ending;
 import dev.vitrine.ui.model.LessonModel.Phase;
 
 import javafx.scene.control.Labeled;

@@ -9,8 +9,8 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.Catalogue;
+import dev.vitrine.ui.model.Ending;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Ending;
 import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.model.ShownQuestion.Choice;
 

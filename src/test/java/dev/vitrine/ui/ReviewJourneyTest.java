@@ -127,8 +127,12 @@ final class ReviewJourneyTest {
             Await.until("the next thing to read", student::waits);
         }
         assertThat(turns).isPositive();
-        LessonModel.Ending ending = Fx.on(() -> lesson.endingProperty().get());
+        var ending = Fx.on(() -> lesson.endingProperty().get());
         assertThat(ending.asked()).isPositive();
+        if (Fx.on(lesson.trial()::isShown)) {
+            goesBackAndReturns();
+            open.robot.type(KeyCode.SPACE);
+        }
 
         goesBackAndReturns();
         open.robot.type(KeyCode.R);

@@ -423,7 +423,7 @@ public final class ActionReader {
         };
     }
 
-    private static void check(Owner owner, Map<String, String> setting) {
+    static void check(Owner owner, Map<String, String> setting) {
         switch (owner) {
             case Owner.Topic _ -> Settings.ofTopic(setting, Settings.ofBroker(Map.of()));
             case Owner.Broker _, Owner.AllBrokers _ -> Settings.ofBroker(setting);

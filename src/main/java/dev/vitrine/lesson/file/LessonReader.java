@@ -82,7 +82,10 @@ public final class LessonReader {
             chapters = List.of(reader.test(fields.part("challenge"), actions, steps));
         } else {
             fields.list("chapters").forEach(each -> actions.collectNames(each.itemsOf("steps")));
-            chapters = fields.numberedParts("chapters", this::chapter);
+            int last = fields.list("chapters").size();
+            chapters =
+                    fields.numberedParts(
+                            "chapters", (each, number) -> chapter(each, number, number == last));
         }
         return new Lesson(
                 JsonFile.withoutSuffix(source),
@@ -117,14 +120,25 @@ public final class LessonReader {
                         fields.parts("consumers", actions::consumer)));
     }
 
-    private Chapter chapter(SchemaFields fields, int number) {
+    private Chapter chapter(SchemaFields fields, int number, boolean isLast) {
         List<Expectation> throughout = steps.expectations(fields, "throughout", number + ".0");
         if (!throughout.stream().allMatch(Expectation::isWatched)) {
             throw fields.wrong("throughout", "facts in \"throughout\" must use always or never");
         }
+        int last = isLast ? fields.list("steps").size() : 0;
         List<Step> read =
                 fields.numberedParts(
-                        "steps", (step, place) -> steps.step(step, number + "." + place));
+                        "steps", (step, place) -> step(step, number + "." + place, place == last));
         return new Chapter(fields.text("title"), throughout, read);
+    }
+
+    private Step step(SchemaFields fields, String number, boolean isLast) {
+        if (fields.has("tryWith") && !isLast) {
+            throw fields.wrong(
+                    "tryWith",
+                    "only the last step can have \"tryWith\": the student gets the controls when"
+                            + " the lesson is over");
+        }
+        return steps.step(fields, number);
     }
 }

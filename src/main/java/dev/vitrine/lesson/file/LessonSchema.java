@@ -105,8 +105,8 @@ public final class LessonSchema {
                     field(
                             "click",
                             new Text(),
-                            "A partition, topic, client or group. Clicking it in the picture gives"
-                                    + " this answer."),
+                            "A partition, topic, client, group or broker, or an offset as in"
+                                    + " orders-0 5. Clicking it in the picture gives this answer."),
                     required(
                             "rightIf",
                             CONDITION,
@@ -127,6 +127,11 @@ public final class LessonSchema {
                             "number",
                             NUMBER,
                             "The answer is a number: the value of this expression after the step."),
+                    field(
+                            "click",
+                            new Text(),
+                            "If the number is an offset: those that the student can click in the"
+                                    + " picture, as in orders-0 0..9."),
                     field(
                             "broker",
                             NUMBER,
@@ -219,7 +224,8 @@ public final class LessonSchema {
                     field(
                             "tryThis",
                             new Prose(),
-                            "One thing that the student can try before continuing."),
+                            "One thing that the student can try when the lesson is over."),
+                    ControlSchema.tryWith(WAIT),
                     field(
                             "running",
                             new Bool(),

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Lesson;
@@ -16,7 +18,9 @@ import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.Trial;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.ParsedExpression;
@@ -34,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /// Writes a lesson as JSON for [LessonReader]. Leaves out default values.
@@ -123,9 +128,7 @@ public final class LessonWriter {
         if (!step.directive().equals(ViewDirective.UNCHANGED)) {
             write(json.part("look"), step.directive());
         }
-        Map<String, String> lets = new LinkedHashMap<>();
-        step.lets().forEach(binding -> lets.put(binding.name(), binding.value().toString()));
-        json.put("let", lets);
+        json.put("let", names(step.lets()));
         Question question = step.question();
         if (question != null) {
             write(
@@ -141,12 +144,30 @@ public final class LessonWriter {
         json.parts("wait", step.waits(), LessonWriter::write);
         json.parts("expect", step.expectations(), LessonWriter::write);
         json.put("explain", Reference.marked(step.explanation(), references));
-        json.put("tryThis", step.variation());
+        Trial trial = step.guidance().trial();
+        json.put("tryThis", Reference.marked(step.variation(), trial.references()));
+        json.parts("tryWith", trial.controls(), LessonWriter::write);
         json.put("running", step.guidance().running());
         json.put("varies", step.guidance().varies());
         json.put("introduces", words(step.guidance().introduces()));
         json.put("repeat", step.guidance().repeat());
         json.put("notes", step.guidance().notes());
+    }
+
+    private static Map<String, String> names(List<Binding> lets) {
+        Map<String, String> names = new LinkedHashMap<>();
+        lets.forEach(binding -> names.put(binding.name(), binding.value().toString()));
+        return names;
+    }
+
+    private static void write(FieldWriter json, Control control) {
+        json.put("button", control.button());
+        json.put("let", names(control.lets()));
+        json.parts("act", control.actions(), LessonWriter::write);
+        json.put("slider", control.slider());
+        json.put("fields", control.fields().stream().map(Control.Field::word).toList());
+        json.put("promise", Objects.toString(control.promise(), ""));
+        json.put("withinMs", control.withinMs());
     }
 
     private static List<String> words(List<Term> terms) {
@@ -181,8 +202,16 @@ public final class LessonWriter {
     private static void write(FieldWriter json, Question question) {
         json.put("question", question.text());
         switch (question) {
-            case Question.OfNumber(String _, ParsedExpression number) ->
-                    json.put("number", number.toString());
+            case Question.OfNumber(String _, ParsedExpression number, List<Spot> offsets) -> {
+                json.put("number", number.toString());
+                if (!offsets.isEmpty()) {
+                    Spot first = offsets.getFirst();
+                    String partition = ViewDirective.Target.nameOf(first.thing());
+                    json.put(
+                            "click",
+                            partition + " " + first.offset() + ".." + offsets.getLast().offset());
+                }
+            }
             case Question.OfBroker(String _, ParsedExpression broker) ->
                     json.put("broker", broker.toString());
             case Question.OfChoice(String _, var choices) ->
@@ -192,9 +221,7 @@ public final class LessonWriter {
 
     private static void write(FieldWriter json, Question.Choice choice) {
         json.put("answer", choice.text());
-        if (choice.thing() != null) {
-            json.put("click", ViewDirective.Target.nameOf(choice.thing()));
-        }
+        json.put("click", Objects.toString(choice.place(), ""));
         json.put("rightIf", choice.rightIf().toString());
     }
 

@@ -2,12 +2,15 @@ package dev.vitrine.lesson.file;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
+import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Expectation.When;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.Trial;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Expression;
@@ -36,6 +39,7 @@ final class StepReader {
     private final ActionReader actions;
     private final ViewDirectiveReader directives;
     private final TextExpressionReader texts;
+    private final PlaceReader places;
     private final Consumer<String> warnings;
 
     StepReader(
@@ -46,6 +50,7 @@ final class StepReader {
         this.texts = new TextExpressionReader(source, warnings);
         this.actions = actions;
         this.directives = new ViewDirectiveReader(source, symbols);
+        this.places = new PlaceReader(source, symbols, directives);
     }
 
     Step step(SchemaFields fields, String number) {
@@ -64,26 +69,38 @@ final class StepReader {
         }
         String turn = marked.text(fields, "yourTurn", false);
         String explanation = marked.text(fields, "explain", true);
+        ViewDirective look =
+                fields.has("look") ? directives.look(fields.part("look")) : ViewDirective.UNCHANGED;
+        List<Expectation> facts = expectations(fields, "expect", number);
+        ParsedExpression until =
+                fields.has("yourTurnUntil") ? condition(fields, "yourTurnUntil") : null;
+        Map<String, ParsedExpression> values = texts.read(textsOf(fields), symbols);
+        // Last, because only the text of the controls can name what they start.
+        List<Control> controls =
+                new ControlReader(actions, this::lets, this::condition).controls(fields);
+        ReferenceReader tried = new ReferenceReader(source, directives, warnings);
+        String variation = tried.text(fields, "tryThis", true);
         return new Step(
                 narration,
-                fields.has("look") ? directives.look(fields.part("look")) : ViewDirective.UNCHANGED,
+                look,
                 lets,
                 question,
                 acts,
                 waits,
-                expectations(fields, "expect", number),
+                facts,
                 explanation,
-                fields.text("tryThis"),
+                variation,
                 new Guidance(
                         turn,
-                        fields.has("yourTurnUntil") ? condition(fields, "yourTurnUntil") : null,
+                        until,
                         fields.isTrue("running"),
                         fields.isTrue("varies"),
                         terms(fields, "introduces"),
                         fields.text("repeat"),
                         fields.text("notes"),
-                        texts.read(textsOf(fields), symbols),
-                        marked.references()));
+                        values,
+                        marked.references(),
+                        new Trial(controls, tried.references())));
     }
 
     static List<Term> terms(SchemaFields fields, String name) {
@@ -101,6 +118,7 @@ final class StepReader {
             all.add(step.part("ask").string("question"));
             all.addAll(step.part("ask").parts("choices", choice -> choice.string("answer")));
         }
+        all.addAll(step.parts("tryWith", control -> control.string("button")));
         return all;
     }
 
@@ -172,8 +190,9 @@ final class StepReader {
 
     private Question question(SchemaFields fields) {
         String words = fields.text("question");
+        List<Spot> offsets = places.offsets(fields);
         return switch (fields.chosen()) {
-            case "number" -> new Question.OfNumber(words, number(fields, "number"));
+            case "number" -> new Question.OfNumber(words, number(fields, "number"), offsets);
             case "broker" -> new Question.OfBroker(words, number(fields, "broker"));
             default -> new Question.OfChoice(words, fields.parts("choices", this::choice));
         };
@@ -187,7 +206,7 @@ final class StepReader {
     private Question.Choice choice(SchemaFields fields) {
         return new Question.Choice(
                 fields.text("answer"),
-                fields.has("click") ? directives.thing(fields.string("click")) : null,
+                fields.has("click") ? places.place(fields.string("click")) : null,
                 condition(fields, "rightIf"));
     }
 }

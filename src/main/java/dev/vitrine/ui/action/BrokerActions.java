@@ -39,7 +39,7 @@ public record BrokerActions(
             case RESUME -> faults.apply(new Fault.Resume(node));
             case RESTART -> faults.apply(new Fault.Restart(node));
             case MORE -> more(action);
-            case TURN -> throw new IllegalStateException("only a lesson has turns");
+            case TURN, ANSWER -> throw new IllegalStateException("only a lesson has this button");
         }
     }
 

@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
@@ -27,6 +28,7 @@ import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.stage.ReceivedRecords;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.RecordFlow;
+import dev.vitrine.ui.stage.StageAnswers;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.view.View;
@@ -130,7 +132,6 @@ public final class LessonLayout {
         layout.setReceived(current::received);
         stage.setId("lesson-stage");
         stage.setOnAction(this::act);
-        stage.setOnPick(this::pick);
         view = new LessonView(model, actions, stage, glossary, covered);
         view.setVisible(false);
         view.managedProperty().bind(view.visibleProperty());
@@ -140,6 +141,9 @@ public final class LessonLayout {
                         model.termsProperty(),
                         model.turnProperty(),
                         model.phaseProperty(),
+                        model.questionProperty(),
+                        model.selectedProperty(),
+                        model.trial().openProperty(),
                         model.chapterProperty(),
                         model.stepProperty(),
                         model.references().allProperty(),
@@ -299,7 +303,9 @@ public final class LessonLayout {
                         StepPosition.shownIn(model).map(Step::actions).orElse(List.of()),
                         holds,
                         model.references().allProperty().get(),
-                        model.references().litProperty().get()));
+                        model.references().litProperty().get(),
+                        StageAnswers.of(
+                                model.questionProperty().get(), model.selectedProperty().get())));
         layout.setNeeds(StepPosition.needsIn(model).orElse(null));
         stage.pointOut(pointedOut());
         lights.update();
@@ -449,6 +455,13 @@ public final class LessonLayout {
     // ---- what the student does on the stage ----------------------------------------------------
 
     private void act(DrawingAction action) {
+        if (action.verb() == DrawingAction.Verb.ANSWER) {
+            ShownQuestion asked = model.questionProperty().get();
+            if (asked != null) {
+                asked.answerAt(action.node()).ifPresent(model::choose);
+            }
+            return;
+        }
         if (isPast) {
             return;
         }
@@ -466,11 +479,10 @@ public final class LessonLayout {
         }
     }
 
-    /// A click selects the answer if it is one.
-    private void pick(Subject thing) {
-        ShownQuestion asked = model.questionProperty().get();
-        if (asked != null && asked.waits()) {
-            asked.answerBy(thing).ifPresent(model::choose);
-        }
+    /// Runs a control of the finished lesson.
+    public void tryOut(Control control) {
+        frozen.set(false);
+        flow().followNextRecord();
+        current.command(now -> now.press(control));
     }
 }

@@ -24,6 +24,7 @@ import dev.vitrine.ui.model.LessonModel.Check;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.ShownQuestion;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,6 +87,9 @@ public final class LessonPlay implements Audience {
 
     /// What the steps so far propose to try.
     private final List<String> variations = new ArrayList<>();
+
+    /// The step that ended last. Only used on the player's thread, until the lesson has ended.
+    private @Nullable Step last;
 
     private final Set<Term> introduced = new LinkedHashSet<>();
 
@@ -417,6 +421,7 @@ public final class LessonPlay implements Audience {
 
     @Override
     public void onStepDone(String number, Step step, Snapshot snapshot) {
+        last = step;
         if (!step.variation().isEmpty()) {
             variations.add(step.variation());
         }
@@ -456,7 +461,9 @@ public final class LessonPlay implements Audience {
                                 .toList();
                 lessonModel.endingProperty().set(predictions.ending(terms, variations));
                 lessonModel.enterStep(ending(outcome), List.of());
-
+                if (last != null) {
+                    lessonModel.trial().offer(last);
+                }
             } else {
                 lessonModel.fail(say("The lesson stopped: %s.", outcome.broken()));
             }

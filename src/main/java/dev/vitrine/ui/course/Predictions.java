@@ -5,8 +5,8 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.AnswerSheet;
-import dev.vitrine.ui.model.LessonModel.Ending;
-import dev.vitrine.ui.model.LessonModel.Missed;
+import dev.vitrine.ui.model.Ending;
+import dev.vitrine.ui.model.Ending.Missed;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -40,6 +40,10 @@ record StepPosition(int chapter, int step) {
     /// lesson is over.
     static Optional<StepNeeds> needsIn(LessonModel model) {
         Lesson lesson = model.lessonProperty().get();
+        if (lesson != null && lesson.hasReferences() && model.trial().isShown()) {
+            Chapter last = lesson.chapters().getLast();
+            return Optional.of(StepNeeds.of(last, last.steps().size() - 1).with(lesson.trial()));
+        }
         if (lesson == null || model.phaseProperty().get() != LessonModel.Phase.RUNNING) {
             return Optional.empty();
         }

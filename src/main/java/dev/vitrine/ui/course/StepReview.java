@@ -154,7 +154,8 @@ public final class StepReview {
         read(step.span().end(), false);
     }
 
-    private void showPresent() {
+    /// Ends a replay, and leaves an earlier step.
+    public void showPresent() {
         stopReplay();
         showLive();
         Present back = present;

@@ -4,7 +4,8 @@ import java.util.Locale;
 
 /// The action of a button on the stage.
 ///
-/// @param node the node's id; for [Verb#TURN] the action's place in the student's turn
+/// @param node the node's id; for [Verb#TURN] the action's place in the student's turn, and for
+///   [Verb#ANSWER] the answer's place among those on the stage
 public record DrawingAction(Verb verb, int node) {
     public enum Verb {
         /// Stops the process abruptly, like a crash.
@@ -15,7 +16,9 @@ public record DrawingAction(Verb verb, int node) {
         /// Shows more actions.
         MORE,
         /// Does an action of the student's turn in a lesson.
-        TURN
+        TURN,
+        /// Chooses an answer to the question of a lesson.
+        ANSWER
     }
 
     /// `kill 2`

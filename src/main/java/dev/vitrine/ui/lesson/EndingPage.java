@@ -5,9 +5,9 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue.Entry;
+import dev.vitrine.ui.model.Ending;
+import dev.vitrine.ui.model.Ending.Missed;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Ending;
-import dev.vitrine.ui.model.LessonModel.Missed;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.panel.PanelParts;
 
@@ -64,6 +64,7 @@ final class EndingPage extends VBox {
                         model.languageProperty(),
                         model.phaseProperty(),
                         model.endingProperty(),
+                        model.trial().offerProperty(),
                         model.nextProperty(),
                         model.narrationProperty(),
                         model.lectureProperty())) {
@@ -135,6 +136,13 @@ final class EndingPage extends VBox {
             column.getChildren().add(PanelParts.text(say("Try this"), LessonStyles.QUESTION));
             for (String variation : ending.variations()) {
                 column.getChildren().add(PanelParts.text(variation, LessonStyles.HINT));
+            }
+            if (model.trial().hasControls() && !isNarrow) {
+                Hyperlink again = new Hyperlink(say("Try it now"));
+                again.setId("back-to-trial");
+                again.getStyleClass().add(LessonStyles.HINT);
+                again.setOnAction(event -> model.trial().openProperty().set(true));
+                column.getChildren().add(again);
             }
         }
     }

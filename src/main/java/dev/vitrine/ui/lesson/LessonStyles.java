@@ -28,6 +28,10 @@ public final class LessonStyles {
     static final String RIGHT = "v-right-answer";
     static final String WRONG = "v-wrong-answer";
 
+    static final String TRY_HEADING = "v-try-heading";
+    static final String CONTROLS = "v-controls";
+    static final String SLID = "v-slid";
+
     static final String GOAL = "v-goal";
     static final String FACT = "v-test-fact";
     static final String SECOND = "v-second-button";

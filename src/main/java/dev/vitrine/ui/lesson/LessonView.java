@@ -1,6 +1,7 @@
 package dev.vitrine.ui.lesson;
 
 import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
@@ -86,6 +87,9 @@ public final class LessonView extends BorderPane {
         /// @param share of the shown step: 0 is its beginning, 1 its result
         void showMoment(double share);
 
+        /// Runs a control of the finished lesson.
+        void tryOut(Control control);
+
         void startNext();
 
         /// Saves what the student predicted in all lessons, for the teacher.
@@ -140,6 +144,7 @@ public final class LessonView extends BorderPane {
     private final LessonHeader header;
     private final GlossaryPanel glossary;
     private final LessonStrip strip;
+    private final TrialStrip trial;
     private final EndingPage ending;
     private final ChallengeStrip challenge;
     private final ScaledDrawing stage;
@@ -163,6 +168,7 @@ public final class LessonView extends BorderPane {
         this.glossary = glossary;
         this.header = new LessonHeader(model, actions);
         this.strip = new LessonStrip(model, glossary, actions, false);
+        this.trial = new TrialStrip(model, glossary, actions);
         this.ending = new EndingPage(model, glossary, actions, false);
         this.challenge = new ChallengeStrip(model, glossary, actions);
         this.stage = new ScaledDrawing(stage);
@@ -205,6 +211,7 @@ public final class LessonView extends BorderPane {
         model.lectureProperty().subscribe(this::arrangeLecture);
         model.phaseProperty().subscribe(phase -> arrange());
         model.challenge().lessonProperty().subscribe(lesson -> arrange());
+        model.trial().openProperty().subscribe(isOpen -> arrange());
         model.turnProperty().subscribe(turn -> arrangePictures());
         // The stage keeps its place while texts come and go, and its room at the end.
         strip.minHeightProperty()
@@ -214,6 +221,7 @@ public final class LessonView extends BorderPane {
                                         Bindings.when(model.lectureProperty())
                                                 .then(STRIP_SHARE_IN_LECTURE)
                                                 .otherwise(STRIP_SHARE)));
+        trial.minHeightProperty().bind(strip.minHeightProperty());
         challenge.minHeightProperty().bind(heightProperty().multiply(CHALLENGE_SHARE));
         challenge.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
         ending.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
@@ -237,9 +245,11 @@ public final class LessonView extends BorderPane {
         boolean isOver = phase == Phase.FINISHED || phase == Phase.FAILED;
         boolean isChallenge = model.challenge().challenge() != null && phase != Phase.FAILED;
         Node before = getBottom();
-        Node next = isChallenge ? challenge : isOver ? ending : strip;
+        Node next =
+                isChallenge ? challenge : model.trial().isShown() ? trial : isOver ? ending : strip;
         boolean hadFocus = before != null && hasFocus(before);
         setBottom(next);
+        arrangePictures();
         if (hadFocus && !next.equals(before)) {
             // Otherwise some other button would get it, and Space would press that.
             focusText();
@@ -294,9 +304,10 @@ public final class LessonView extends BorderPane {
     private void arrangePictures() {
         boolean isLow = pictures.getHeight() > 0 && pictures.getHeight() < HEIGHT_FOR_BOTH;
         boolean isTurn = model.turnProperty().get() != null;
-        Node one = hasPicture && !isTurn ? scaledPicture : stage;
+        boolean showsPicture = hasPicture && !model.trial().isShown();
+        Node one = showsPicture && !isTurn ? scaledPicture : stage;
         List<Node> wanted =
-                hasPicture && !isAlone && !isLow ? List.of(stage, scaledPicture) : List.of(one);
+                showsPicture && !isAlone && !isLow ? List.of(stage, scaledPicture) : List.of(one);
         if (!pictures.getChildren().equals(wanted)) {
             boolean hadFocus = hasFocus(pictures);
             pictures.getChildren().setAll(wanted);
@@ -305,7 +316,7 @@ public final class LessonView extends BorderPane {
                 focusText();
             }
         }
-        stage.setPrefHeight(pictures.getHeight() * (hasPicture ? STAGE_SHARE : 1));
+        stage.setPrefHeight(pictures.getHeight() * (showsPicture ? STAGE_SHARE : 1));
         scaledPicture.setPrefHeight(pictures.getHeight() * (1 - STAGE_SHARE));
     }
 
@@ -342,16 +353,20 @@ public final class LessonView extends BorderPane {
         cause.setVisible(!sentence.isEmpty());
     }
 
-    /// Selects the n-th answer, from 1.
+    /// Selects the n-th answer, or presses the n-th control, from 1.
     ///
     /// @return whether there is one
     public boolean select(int place) {
-        return strip.select(place);
+        return model.trial().isShown() ? trial.select(place) : strip.select(place);
     }
 
     /// A digit key in a lecture: a vote for the n-th answer, or a digit of the number.
     public void vote(int digit) {
-        strip.vote(digit);
+        if (model.trial().isShown()) {
+            trial.select(digit);
+        } else {
+            strip.vote(digit);
+        }
     }
 
     /// Takes back the last vote, or the last digit of the number.
@@ -371,10 +386,8 @@ public final class LessonView extends BorderPane {
 
     /// Does what the main button says, if it can be pressed.
     public void press() {
-        if (getBottom() == challenge) {
-            challenge.press();
-        } else {
-            strip.press();
+        if (getBottom() instanceof Strip shown) {
+            shown.press();
         }
     }
 }

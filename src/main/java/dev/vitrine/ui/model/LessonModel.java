@@ -67,19 +67,6 @@ public final class LessonModel {
     /// @param steps how many steps it has
     public record Chapter(String title, Progress progress, int steps) {}
 
-    /// The end of a lesson, as it speaks of the student.
-    ///
-    /// @param right how many predictions were right, of `asked`
-    /// @param missed the questions that went wrong, with the right answers
-    /// @param terms the terms that the lesson introduced
-    /// @param variations what the student can try now
-    public record Ending(
-            int right,
-            int asked,
-            List<Missed> missed,
-            List<String> terms,
-            List<String> variations) {}
-
     /// The first screen: a running cluster, and the way to the lessons.
     ///
     /// @param isFirst whether the user is here for the first time
@@ -87,11 +74,6 @@ public final class LessonModel {
     /// @param minutes how long it takes; 0 if it does not say
     /// @param lessons how many there are
     public record Welcome(boolean isFirst, String next, int minutes, int lessons) {}
-
-    /// A question with a wrong answer.
-    ///
-    /// @param lesson the id of the lesson that teaches the answer; empty for none
-    public record Missed(String question, String given, String right, String lesson) {}
 
     public enum Progress {
         TO_COME,
@@ -145,6 +127,7 @@ public final class LessonModel {
             new SimpleObjectProperty<>(this, "question");
     private final ReferenceModel references = new ReferenceModel();
     private final ReviewModel review = new ReviewModel();
+    private final TrialModel trial = new TrialModel(phase, references);
     private final ChallengeModel challenge = new ChallengeModel();
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
@@ -199,6 +182,7 @@ public final class LessonModel {
         step.set(0);
         terms.set(known);
         ending.set(null);
+        trial.clear();
         enterStep("", List.of());
         chapters.setAll(toCome);
         phase.set(Phase.RUNNING);
@@ -242,14 +226,19 @@ public final class LessonModel {
         return review;
     }
 
+    public TrialModel trial() {
+        return trial;
+    }
+
     public boolean isAtFirstStep() {
         return chapter.get() == 1 && step.get() == 1;
     }
 
     /// The references whose text the student reads now.
     public List<Reference> shownReferences() {
-        if (!explanation.get().isEmpty()) {
-            return references.in(explanation.get());
+        String result = trial.isShown() ? trial.offerProperty().get().text() : explanation.get();
+        if (!result.isEmpty()) {
+            return references.in(result);
         }
         ShownQuestion asked = question.get();
         Turn due = turn.get();
@@ -277,9 +266,10 @@ public final class LessonModel {
         votesByStep.clear();
     }
 
-    /// Selects an answer. In a lecture this is one more vote for it.
+    /// Selects an answer. In a lecture this is one more vote for it, unless it is a number.
     public void choose(long answer) {
-        if (lecture.get()) {
+        ShownQuestion asked = question.get();
+        if (lecture.get() && (asked == null || !asked.choices().isEmpty())) {
             changeVotes(votes -> votes.add(answer));
         } else {
             selected.set(answer);

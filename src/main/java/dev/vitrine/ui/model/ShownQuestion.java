@@ -3,19 +3,23 @@ package dev.vitrine.ui.model;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Spot;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /// A question and, after it is answered, its result.
 ///
 /// @param choices empty when the answer is a number
+/// @param offsets those that the student can click when that number is an offset
 /// @param given the student's answer; null before
 /// @param right the right answer; null before it is shown
 /// @param because the right answer as text; empty before
@@ -23,17 +27,23 @@ import java.util.stream.IntStream;
 public record ShownQuestion(
         String text,
         List<Choice> choices,
+        List<Spot> offsets,
         @Nullable Long given,
         @Nullable Long right,
         String because,
         @Nullable Votes votes) {
     /// @param value index of the choice, or a broker's id
     /// @param thing an item of the stage that chooses this when clicked; null for none
-    public record Choice(String text, long value, @Nullable Subject thing) {
+    /// @param offset in the partition that is the thing, or [Spot#WHOLE]
+    public record Choice(String text, long value, @Nullable Subject thing, long offset) {
+        public Choice(String text, long value, @Nullable Subject thing) {
+            this(text, value, thing, Spot.WHOLE);
+        }
+
         /// Whether a click on this item, or on a part of it, chooses this. A replica does not
         /// choose its broker, because the student may want to inspect it first.
         public boolean isChosenBy(Subject clicked) {
-            if (thing == null) {
+            if (thing == null || offset != Spot.WHOLE) {
                 return false;
             }
             return switch (clicked) {
@@ -57,7 +67,7 @@ public record ShownQuestion(
     }
 
     public static ShownQuestion of(String text, List<Choice> choices) {
-        return new ShownQuestion(text, List.copyOf(choices), null, null, "", null);
+        return new ShownQuestion(text, List.copyOf(choices), List.of(), null, null, "", null);
     }
 
     /// @param cluster has the brokers to choose from
@@ -66,11 +76,7 @@ public record ShownQuestion(
                 switch (question) {
                     case Question.OfChoice(String _, var offered) ->
                             IntStream.range(0, offered.size())
-                                    .mapToObj(i ->
-                                            new Choice(
-                                                    offered.get(i).text(),
-                                                    i,
-                                                    offered.get(i).thing()))
+                                    .mapToObj(i -> choice(offered.get(i), i))
                                     .toList();
                     case Question.OfNumber _ -> List.of();
                     case Question.OfBroker _ ->
@@ -79,7 +85,28 @@ public record ShownQuestion(
                                     .map(node -> broker(node.id()))
                                     .toList();
                 };
-        return of(question.text(), choices);
+        List<Spot> offsets =
+                question instanceof Question.OfNumber number ? number.offsets() : List.of();
+        return new ShownQuestion(question.text(), choices, offsets, null, null, "", null);
+    }
+
+    private static Choice choice(Question.Choice offered, int index) {
+        Spot spot = offered.place() == null ? null : offered.place().spot();
+        return spot == null
+                ? new Choice(offered.text(), index, null)
+                : new Choice(offered.text(), index, spot.thing(), spot.offset());
+    }
+
+    /// The places on the stage that the student can click, by the answer that they give.
+    public Map<Long, Spot> spots() {
+        Map<Long, Spot> spots = new LinkedHashMap<>();
+        offsets.forEach(spot -> spots.put(spot.offset(), spot));
+        for (Choice choice : choices) {
+            if (choice.thing != null) {
+                spots.put(choice.value, new Spot(choice.thing, choice.offset));
+            }
+        }
+        return spots;
     }
 
     private static Choice broker(int id) {
@@ -87,15 +114,15 @@ public record ShownQuestion(
     }
 
     public ShownQuestion answer(long answer) {
-        return new ShownQuestion(text, choices, answer, right, because, votes);
+        return new ShownQuestion(text, choices, offsets, answer, right, because, votes);
     }
 
     public ShownQuestion reveal(long answer, String words) {
-        return new ShownQuestion(text, choices, given, answer, words, votes);
+        return new ShownQuestion(text, choices, offsets, given, answer, words, votes);
     }
 
     ShownQuestion with(@Nullable Votes others) {
-        return new ShownQuestion(text, choices, given, right, because, others);
+        return new ShownQuestion(text, choices, offsets, given, right, because, others);
     }
 
     /// Ends the vote. The answer with the most votes is that of the class.
@@ -117,6 +144,15 @@ public record ShownQuestion(
         return choices.stream()
                 .filter(choice -> choice.isChosenBy(clicked))
                 .mapToLong(Choice::value)
+                .findFirst();
+    }
+
+    /// The answer that a click on one of the [#spots] gives, from 0; empty if none waits for it.
+    public OptionalLong answerAt(int spot) {
+        return spots().keySet().stream()
+                .skip(spot)
+                .filter(_ -> waits())
+                .mapToLong(Long::longValue)
                 .findFirst();
     }
 

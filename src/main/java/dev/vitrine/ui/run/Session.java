@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
@@ -223,6 +224,15 @@ public final class Session implements AutoCloseable {
         CompletableFuture<Void> effect = run.executor().execute(action, false);
         if (action.isAwaited()) {
             effect.join();
+        }
+    }
+
+    /// Runs a control of the lesson that has ended.
+    public void press(Control control) {
+        try {
+            player().orElseThrow().press(control);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -144,13 +144,19 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
     /// The columns that the longest log takes.
     private static long columns(StageContent content) {
         return content.partitions().stream()
-                .mapToLong(each -> Truncation.reach(each, content.nowMs()) - first(each, RECORDS))
+                .mapToLong(each -> reach(content, each) - first(each, RECORDS))
                 .max()
                 .orElse(0);
     }
 
     private static boolean hasCopies(StageContent content) {
         return content.partitions().stream().anyMatch(each -> each.replicas().size() > 1);
+    }
+
+    /// One past the last offset that needs a column: for a record, or for an answer.
+    private static long reach(StageContent content, PartitionView partition) {
+        long answers = content.options().answers().end(partition.id());
+        return Math.max(answers, Truncation.reach(partition, content.nowMs()));
     }
 
     /// The pitch for a short log, with free places after it; 0 for a long log.

@@ -76,6 +76,7 @@ final class RecordRows {
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
         if (partition.leader() == node.id()) {
             marks.draw(drawn);
+            OffsetPlaces.draw(content.options().answers(), drawn);
         }
         LogSigns.draw(content, partition, drawn, band);
         OffsetWindow window = drawn.track().window();

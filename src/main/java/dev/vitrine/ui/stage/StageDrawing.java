@@ -178,6 +178,7 @@ record StageDrawing(
                                 between.elements(),
                                 above.elements(),
                                 onTop.elements()));
+        whole = AnswerMarks.on(whole, options.answers(), measure);
         return new StageDrawing(
                 whole, below, above, dots, recordDots, heldFrames, replicaShapes, names, geometry);
     }

@@ -28,6 +28,7 @@ import java.util.Set;
 ///   shows only these
 /// @param references what the texts of the step refer to. With references nothing is dimmed
 /// @param lit the reference that the mouse is on; null for none
+/// @param answers the places that answer the question of the step
 public record StageOptions(
         boolean isLesson,
         Set<Term> terms,
@@ -35,7 +36,8 @@ public record StageOptions(
         List<Action> actions,
         Links holds,
         List<Reference> references,
-        @Nullable Reference lit) {
+        @Nullable Reference lit,
+        StageAnswers answers) {
     /// For exploring freely: all labels.
     public static final StageOptions EXPLORE =
             new StageOptions(false, EnumSet.allOf(Term.class), List.of());
@@ -48,6 +50,18 @@ public record StageOptions(
         inOrder.addAll(terms);
         terms = Collections.unmodifiableSet(inOrder);
         turn = List.copyOf(turn);
+    }
+
+    /// Without a question.
+    public StageOptions(
+            boolean isLesson,
+            Set<Term> terms,
+            List<Action> turn,
+            List<Action> actions,
+            Links holds,
+            List<Reference> references,
+            @Nullable Reference lit) {
+        this(isLesson, terms, turn, actions, holds, references, lit, StageAnswers.NONE);
     }
 
     /// Without the actions of a step.

@@ -8,6 +8,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Trial;
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Subject;
@@ -52,6 +53,18 @@ public record StepNeeds(
                 steps.stream().anyMatch(StepNeeds::hasLanes));
     }
 
+    /// These needs of a last step, with those of what the student tries after it.
+    public StepNeeds with(Trial trial) {
+        Set<Subject> more = new HashSet<>(now);
+        trial.references().forEach(each -> more.addAll(each.subjects()));
+        trial.controls().stream()
+                .flatMap(control -> control.actions().stream())
+                .forEach(action -> more.addAll(things(action)));
+        boolean namesAnswer =
+                trial.references().stream().anyMatch(each -> each.sign() == Sign.ANSWER);
+        return new StepNeeds(earlier, more, later, showsClosed, hasLanes || namesAnswer);
+    }
+
     private static boolean isOfAnyClient(Reference reference) {
         boolean isNarrow =
                 reference.sign() != null
@@ -74,8 +87,11 @@ public record StepNeeds(
                 });
         if (step.question() instanceof Question.OfChoice question) {
             question.choices().stream()
-                    .flatMap(choice -> Stream.ofNullable(choice.thing()))
-                    .forEach(things::add);
+                    .flatMap(choice -> Stream.ofNullable(choice.place()))
+                    .flatMap(place -> Stream.ofNullable(place.spot()))
+                    .forEach(spot -> things.add(spot.thing()));
+        } else if (step.question() instanceof Question.OfNumber question) {
+            question.offsets().forEach(spot -> things.add(spot.thing()));
         }
         // A step may stop clients and delete topics only to make room. Otherwise it names them.
         step.actions().stream()

@@ -39,7 +39,8 @@
 ///    moves the records, and `LineSigns` shows barriers and answers
 /// 9. `Legend`, `Tooltips`: what everything means, in words
 /// 10. `Highlight`, `Rings`, `Dimming`: what the user selected, and what a lesson points at;
-///     `Pulsing`, `TurnButtons`: what the student is to do
+///     `Pulsing`, `TurnButtons`: what the student is to do; `AnswerMarks` with `OffsetPlaces` and
+///     `PillPlaces`: the [StageAnswers] to a question
 /// 11. `DrawingKey`: reuse of drawings; `StageMotion`: the movement to a new layout, with
 ///     `MovingShapes`, or `ZoomTransition` and `ReplicaShape`
 package dev.vitrine.ui.stage;

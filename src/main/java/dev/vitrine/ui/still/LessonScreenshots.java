@@ -44,6 +44,9 @@ public final class LessonScreenshots extends StillLesson {
 
     @Override
     void lookAt(String name, StillWindow window) {
-        pictures.accept(HeadlessDrawing.of(() -> window.picture(name)));
+        // Only `--check` presses the controls, and the pictures must not depend on it.
+        if (!name.equals(TRIED)) {
+            pictures.accept(HeadlessDrawing.of(() -> window.picture(name)));
+        }
     }
 }

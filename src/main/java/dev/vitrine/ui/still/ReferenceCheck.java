@@ -9,6 +9,8 @@ import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.stage.AnswerMarks;
 import dev.vitrine.ui.stage.NamedElements;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
 import dev.vitrine.ui.theme.Theme;
@@ -18,7 +20,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// Checks that the stage shows what a text refers to, at each moment at which the student reads
-/// that text.
+/// that text, and the places that answer a question.
 public final class ReferenceCheck extends StillLesson {
     private static final Format LAPTOP = new Format(1_280, 720, Theme.LIGHT, false);
     private static final Format PROJECTOR = new Format(1_280, 720, Theme.LIGHT, true);
@@ -83,6 +85,17 @@ public final class ReferenceCheck extends StillLesson {
                                                     each.address(),
                                                     where,
                                                     problem)));
+        }
+        ShownQuestion asked = window.model().questionProperty().get();
+        if (asked != null && asked.waits()) {
+            asked.spots().values().stream()
+                    .filter(spot ->
+                            AnswerMarks.boxes(spot, stage.drawing().elements()).stream()
+                                    .noneMatch(visible::overlaps))
+                    .map(spot ->
+                            "Step %s lets the student click %s, but %s the stage does not show it."
+                                    .formatted(name, AnswerMarks.nameOf(spot), where))
+                    .forEach(problems::add);
         }
         return problems;
     }

@@ -37,7 +37,10 @@ import java.util.concurrent.CompletableFuture;
 /// | `2.3-ask` | the question with its answers |
 /// | `2.3-before` | the sentence, or the turn, before the step acts |
 /// | `2.3` | the result |
+/// | `try` | the result of the lesson's controls, if the player has pressed them |
 public abstract class StillLesson extends ForwardingAudience implements AutoCloseable {
+    static final String TRIED = "try";
+
     private final Audience next;
     private final boolean isChallenge;
     private final StillSnapshots snapshots;
@@ -223,6 +226,18 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
         });
         take(number);
         play.show(() -> model.review().replayableProperty().set(false));
+    }
+
+    @Override
+    public void onTried(Step last) {
+        super.onTried(last);
+        play.show(() -> {
+            model.finish();
+            model.enterStep("", List.of());
+            model.trial().offer(last);
+        });
+        look(last.guidance());
+        take(TRIED);
     }
 
     @Override

@@ -8,9 +8,9 @@ import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.Catalogue.Part;
 import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.ui.model.Ending;
+import dev.vitrine.ui.model.Ending.Missed;
 import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Ending;
-import dev.vitrine.ui.model.LessonModel.Missed;
 
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.event.ActionEvent;

@@ -1,0 +1,99 @@
+package dev.vitrine.ui.lesson;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Control;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.TrialModel.Offer;
+import dev.vitrine.ui.panel.PanelParts;
+
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+
+/// The strip after the last step: what to try, and the controls for it. Its main button leads to
+/// the last page.
+final class TrialStrip extends Strip {
+    private static final double GAP = 8;
+    private static final double CONTROL_GAP = 16;
+
+    private final GlossaryPanel glossary;
+    private final LessonView.Actions actions;
+    private final VBox text = new VBox(GAP / 4);
+    private final FlowPane row = new FlowPane(CONTROL_GAP, GAP);
+    private final List<ControlBox> controls = new ArrayList<>();
+
+    TrialStrip(LessonModel model, GlossaryPanel glossary, LessonView.Actions actions) {
+        super("trial-strip", model);
+        this.glossary = glossary;
+        this.actions = actions;
+        getStyleClass().add(LessonStyles.STEP_STRIP);
+        row.getStyleClass().add(LessonStyles.CONTROLS);
+        row.setAlignment(Pos.CENTER_LEFT);
+        VBox.setVgrow(text, Priority.ALWAYS);
+        fill(new VBox(GAP, text, row), main);
+        model.languageProperty().subscribe(this::arrange);
+        model.glossaryProperty().subscribe(this::arrange);
+        model.trial().offerProperty().subscribe(offer -> arrange());
+    }
+
+    private void arrange() {
+        Offer offer = model.trial().offerProperty().get();
+        main.setText(say("Continue"));
+        keyHint.setText(say("Space"));
+        Label heading = PanelParts.text(say("Try this"), LessonStyles.TRY_HEADING);
+        text.getChildren()
+                .setAll(
+                        heading,
+                        glossary.text(
+                                offer.text(),
+                                LessonStyles.SENTENCE,
+                                "try-this",
+                                EnumSet.noneOf(Term.class)));
+        StringBuilder spoken = new StringBuilder(heading.getText() + ": " + offer.text());
+        controls.clear();
+        for (Control each : offer.controls()) {
+            int number = controls.size() + 1;
+            controls.add(new ControlBox(each, number, chosen -> pressed(number, chosen)));
+            spoken.append(' ').append(number).append(": ").append(each.button()).append('.');
+        }
+        row.getChildren().setAll(controls);
+        markNext(1);
+        setAccessibleText(spoken + " " + main.getText() + ": " + keyHint.getText() + ".");
+    }
+
+    private void pressed(int number, Control control) {
+        markNext(number + 1);
+        actions.tryOut(control);
+    }
+
+    private void markNext(int number) {
+        for (int i = 0; i < controls.size(); i++) {
+            controls.get(i).setNext(i + 1 == number);
+        }
+    }
+
+    /// Presses the n-th control, from 1.
+    ///
+    /// @return whether there is one
+    boolean select(int number) {
+        boolean isThere = number >= 1 && number <= controls.size();
+        if (isThere) {
+            controls.get(number - 1).press();
+        }
+        return isThere;
+    }
+
+    @Override
+    void act() {
+        model.trial().openProperty().set(false);
+    }
+}

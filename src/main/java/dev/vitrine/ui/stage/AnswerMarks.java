@@ -1,0 +1,202 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingAction;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Draws a question on top of the stage: a dashed ring on each place that the student can click,
+/// and then the student's answer beside the right one.
+public final class AnswerMarks {
+    private static final double RADIUS = 6;
+    private static final double OFFERED_WIDTH = 1.5;
+    private static final double MARKED_WIDTH = 3;
+    private static final double CARD_AIR = 3;
+
+    private final Drawing stage;
+    private final DrawingBuilder drawing;
+    private final PillPlaces room;
+
+    private AnswerMarks(Drawing stage, TextMeasure measure) {
+        this.stage = stage;
+        this.drawing = new DrawingBuilder(measure);
+        this.room = new PillPlaces(stage);
+    }
+
+    /// The same drawing with the marks.
+    static Drawing on(Drawing stage, StageAnswers answers, TextMeasure measure) {
+        if (answers.all().findAny().isEmpty()) {
+            return stage;
+        }
+        AnswerMarks marks = new AnswerMarks(stage, measure);
+        marks.offer(answers);
+        marks.judge(answers);
+        return marks.whole();
+    }
+
+    /// The boxes in which a drawing shows a place: one, or one for each replica.
+    public static List<Box> boxes(Spot spot, List<DrawnElement> elements) {
+        if (spot.isOffset()) {
+            return elements.stream()
+                    .filter(each -> new OffsetPlaces.Of(spot).equals(each.value()))
+                    .map(DrawnElement::bounds)
+                    .toList();
+        }
+        List<Target> thing = List.of(new Target.OfThing(spot.thing()));
+        return NamedElements.of(new Reference("", "", "", false, "", null, thing, null), elements)
+                .elements()
+                .stream()
+                .map(each ->
+                        each.bounds()
+                                .inset(each.role() == DrawnElement.Role.REPLICA ? 0 : -CARD_AIR))
+                .toList();
+    }
+
+    /// A place as a lesson file has it: `orders-0 5`.
+    public static String nameOf(Spot spot) {
+        return Target.nameOf(spot.thing()) + (spot.isOffset() ? " " + spot.offset() : "");
+    }
+
+    private void offer(StageAnswers answers) {
+        List<Box> all = new ArrayList<>();
+        for (int index = 0; index < answers.offered().size(); index++) {
+            Spot spot = answers.offered().get(index);
+            List<Box> boxes = boxes(spot, stage.elements());
+            for (int part = 0; part < boxes.size(); part++) {
+                ring(boxes.get(part), Ink.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
+                button(spot, index, part, boxes.get(part));
+            }
+            all.addAll(boxes);
+        }
+        if (!all.isEmpty() && answers.own() == null) {
+            String words =
+                    answers.hasOthers()
+                            ? say("click here, or choose below")
+                            : say("click your answer");
+            Box place =
+                    room.beside(
+                            Box.union(all),
+                            drawing.pillWidth(words),
+                            answers.offered().getFirst().isOffset());
+            drawing.pill(place.centreX(), place.centreY(), words, Ink.ACCENT, false);
+        }
+    }
+
+    private void button(Spot spot, int index, int part, Box box) {
+        DrawingAction press = new DrawingAction(DrawingAction.Verb.ANSWER, index);
+        String words =
+                switch (spot.thing()) {
+                    case Subject.OfNode(int node) -> say("Broker %d", node);
+                    default ->
+                            spot.isOffset()
+                                    ? say(
+                                            "%s, offset %s",
+                                            Target.nameOf(spot.thing()),
+                                            NumberFormats.grouped(spot.offset()))
+                                    : nameOf(spot);
+                };
+        drawing.add(
+                new DrawnElement(
+                        press.id() + (part == 0 ? "" : "-" + part),
+                        DrawnElement.Role.BUTTON,
+                        words,
+                        "OFFERED",
+                        say("Choose this answer: %s", words),
+                        box,
+                        null,
+                        press));
+    }
+
+    private void judge(StageAnswers answers) {
+        Spot own = answers.own();
+        Spot right = answers.right();
+        if (own != null && own.equals(right)) {
+            mark(own, "own-answer", say("your answer is right"), Ink.GOOD_TEXT);
+            return;
+        }
+        if (right != null) {
+            mark(right, "right-answer", say("right answer"), Ink.GOOD_TEXT);
+        }
+        if (own != null) {
+            Ink ink = answers.isJudged() ? Ink.DANGER_TEXT : Ink.ACCENT;
+            mark(own, "own-answer", say("your answer"), ink);
+        }
+    }
+
+    private void mark(Spot spot, String id, String words, Ink ink) {
+        List<Box> boxes = boxes(spot, stage.elements());
+        if (boxes.isEmpty()) {
+            return;
+        }
+        // A green or red frame around a broker means the in-sync replicas.
+        if (ink == Ink.ACCENT || !(spot.thing() instanceof Subject.OfNode)) {
+            boxes.forEach(box -> ring(box, ink, MARKED_WIDTH, Shape.Dash.SOLID));
+        }
+        Box box = boxes.getFirst();
+        Box place = room.beside(box, drawing.pillWidth(words), spot.isOffset());
+        double x = StageGeometry.clamp(place.centreX(), box.x() + RADIUS, box.right() - RADIUS);
+        if (place.bottom() < box.y()) {
+            line(x, place.bottom(), box.y(), ink);
+        } else if (place.y() > box.bottom()) {
+            line(x, box.bottom(), place.y(), ink);
+        }
+        Box pill = drawing.pill(place.centreX(), place.centreY(), words, ink, true);
+        drawing.add(new DrawnElement(id, DrawnElement.Role.NOTE, words, "", words, pill));
+    }
+
+    /// A line downwards, with gaps for the texts on its way.
+    private void line(double x, double top, double bottom, Ink ink) {
+        Box way = new Box(x - 1, top, 2, bottom - top);
+        List<Box> texts =
+                stage.labels().stream()
+                        .map(Shape.Label::box)
+                        .filter(way::overlaps)
+                        .sorted(Comparator.comparingDouble(Box::y))
+                        .toList();
+        double from = top;
+        for (Box text : texts) {
+            if (text.y() > from) {
+                drawing.add(new Shape.Line(x, from, x, text.y(), way.width(), Tint.of(ink)));
+            }
+            from = Math.max(from, text.bottom());
+        }
+        if (from < bottom) {
+            drawing.add(new Shape.Line(x, from, x, bottom, way.width(), Tint.of(ink)));
+        }
+    }
+
+    private void ring(Box box, Ink ink, double width, Shape.Dash dash) {
+        drawing.add(new Shape.Plate(box, RADIUS, null, Tint.of(ink), width, dash));
+    }
+
+    /// The buttons of a card stay on top of the place that the card is.
+    private Drawing whole() {
+        Drawing marks = drawing.drawing(stage.width(), stage.height());
+        List<Shape> shapes = new ArrayList<>(stage.shapes());
+        shapes.addAll(marks.shapes());
+        List<DrawnElement> elements = new ArrayList<>(stage.elements());
+        List<DrawnElement> buttons =
+                elements.stream().filter(each -> each.action() != null).toList();
+        elements.removeAll(buttons);
+        elements.addAll(marks.elements());
+        elements.addAll(buttons);
+        return new Drawing(
+                stage.width(), stage.height(), List.copyOf(shapes), List.copyOf(elements));
+    }
+}

@@ -1,0 +1,73 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Spot;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.model.ShownQuestion;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// What the stage shows of a question whose answer is a place.
+///
+/// @param offered the places to click, in the order of [ShownQuestion#spots]; empty after the
+///   answer
+/// @param hasOthers whether some answers have no place
+/// @param own the place of the student's answer; null for none
+/// @param right the place of the right answer; null for none, and while it is not known
+/// @param isJudged whether the right answer is known
+public record StageAnswers(
+        List<Spot> offered,
+        boolean hasOthers,
+        @Nullable Spot own,
+        @Nullable Spot right,
+        boolean isJudged) {
+    public static final StageAnswers NONE = new StageAnswers(List.of(), false, null, null, false);
+
+    /// Without an answer of the student the result has no marks.
+    ///
+    /// @param selected the answer that the student has selected and not given yet
+    public static StageAnswers of(@Nullable ShownQuestion asked, @Nullable Long selected) {
+        if (asked == null || asked.spots().isEmpty()) {
+            return NONE;
+        }
+        if (asked.waits()) {
+            List<Spot> offered = List.copyOf(asked.spots().values());
+            boolean hasOthers = asked.choices().size() > offered.size();
+            return new StageAnswers(offered, hasOthers, spot(asked, selected), null, false);
+        }
+        if (asked.given() == null) {
+            return NONE;
+        }
+        Spot own = spot(asked, asked.given());
+        Spot right = spot(asked, asked.right());
+        // A wrong answer may name the right place, for a wrong reason.
+        boolean seemsRight = !asked.isRight() && Objects.equals(own, right);
+        return new StageAnswers(
+                List.of(), false, seemsRight ? null : own, right, asked.right() != null);
+    }
+
+    private static @Nullable Spot spot(ShownQuestion asked, @Nullable Long answer) {
+        return answer == null ? null : asked.spots().get(answer);
+    }
+
+    /// Each place that the stage has to show.
+    Stream<Spot> all() {
+        return Stream.concat(offered.stream(), Stream.of(own, right).filter(Objects::nonNull))
+                .distinct();
+    }
+
+    /// Those of them that are offsets of a partition.
+    List<Spot> in(TopicPartition id) {
+        Subject partition = new Subject.OfPartition(id.topic(), id.partition());
+        return all().filter(each -> each.isOffset() && each.thing().equals(partition)).toList();
+    }
+
+    /// One past the highest of these offsets; 0 if there is none.
+    long end(TopicPartition id) {
+        return in(id).stream().mapToLong(each -> each.offset() + 1).max().orElse(0);
+    }
+}
