@@ -40,6 +40,7 @@ final class PartitionFold implements Copyable {
     private int recordsPerSecond;
     private long batches;
     private long suppressedBatches;
+    private PartitionPast past = PartitionPast.NONE;
     private @Nullable PartitionView view;
 
     PartitionFold(TopicPartition id) {
@@ -66,6 +67,11 @@ final class PartitionFold implements Copyable {
         if (partitionEpoch != UNKNOWN && !TopicsFold.isInternal(id.topic())) {
             emit(event, activity);
         }
+        if (isLedByAnother(event)) {
+            int next = event.leader();
+            past = past.afterElection(next >= 0 && !isr.contains(next) && !elr.contains(next));
+        }
+        past = past.afterLeavingIsr(isr.stream().filter(node -> !event.isr().contains(node)).toList());
         replicas = List.copyOf(event.replicas());
         adding = List.copyOf(event.addingReplicas());
         removing = List.copyOf(event.removingReplicas());
@@ -147,6 +153,21 @@ final class PartitionFold implements Copyable {
         logs.remove(node);
     }
 
+    void diskWiped(int node) {
+        replicaDeleted(node);
+        if (replicas.contains(node)) {
+            past = past.afterWipe(node);
+        }
+    }
+
+    /// By a follower.
+    void copied(Event.RecordsAppended event) {
+        if (!isr.contains(event.node())) {
+            Range records = new Range(event.baseOffset(), event.lastOffset() + 1);
+            past = past.afterCopying(event.node(), records);
+        }
+    }
+
     void truncated(Event.LogTruncated event) {
         replica(event.node()).truncated(event);
     }
@@ -206,7 +227,7 @@ final class PartitionFold implements Copyable {
                             lost,
                             recordsPerSecond,
                             batches,
-                            suppressedBatches);
+suppressedBatches, past);
             view = made;
         }
         return made;

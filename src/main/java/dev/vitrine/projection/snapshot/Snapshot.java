@@ -270,7 +270,8 @@ public record Snapshot(
             List<Range> lost,
             int recordsPerSecond,
             long batches,
-            long suppressedBatches) {
+            long suppressedBatches,
+            PartitionPast past) {
         /// The first of the replicas, which usually leads; -1 when there are none.
         public int preferredLeader() {
             return replicas.isEmpty() ? -1 : replicas.getFirst();
@@ -303,7 +304,8 @@ public record Snapshot(
                     lost,
                     recordsPerSecond,
                     batches,
-                    suppressedBatches);
+                    suppressedBatches,
+                    past);
         }
 
         /// The leader's high watermark; the highest known while nobody leads.

@@ -204,6 +204,8 @@ public final class TopicsFold implements Copyable {
                 appendRate.add(event.atMs(), count);
             }
             partition.appended(event.atMs(), count, event.batches());
+        } else if (topic != null) {
+            topic.partition(event.partition()).copied(event);
         }
     }
 
@@ -349,7 +351,7 @@ public final class TopicsFold implements Copyable {
     public void diskWiped(int node) {
         for (Topic topic : topics.values()) {
             for (PartitionFold partition : topic.partitions.values()) {
-                partition.replicaDeleted(node);
+                partition.diskWiped(node);
                 touch(topic, partition);
             }
         }

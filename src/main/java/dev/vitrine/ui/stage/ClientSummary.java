@@ -75,10 +75,11 @@ record ClientSummary(
                                     || (!consumer.isOneOfMany()
                                             && CardPart.heightOf(order)
                                                     <= records * CardPart.Line.HEIGHT));
-            extras.addAll(
-                    showsOrder
-                            ? order
-                            : consumer.received(received, table.isEmpty() ? records : 0));
+            List<CardPart> changed = new ChangedLog(drawing, content, client, width).parts(received);
+            extras.addAll(changed);
+            if (changed.isEmpty()) {
+                extras.addAll(showsOrder ? order : consumer.received(received, table.isEmpty() ? records : 0));
+            }
         } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
             parts.addAll(new ProducerSummary(drawing, content, view, width).parts(detail));
             if (!options.showsInternals()) {

@@ -31,7 +31,9 @@ record DroppedRecords(LogSigns signs) {
         for (Range lost : log.lost()) {
             signs.cells(lost.from(), lost.to()).ifPresent(cells -> lost(cells, lost));
         }
-        if (log.lost().isEmpty() && signs.drawn().row().role() == ReplicaRole.GONE) {
+        if (log.lost().isEmpty()
+                && signs.drawn().row().role() == ReplicaRole.GONE
+                && !signs.replication().isNamed(Sign.ONLY_COPY, log.node())) {
             signs.cells(signs.drawn().row().committedTo(), log.logEndOffset())
                     .ifPresent(this::notCopied);
         }
@@ -88,6 +90,13 @@ record DroppedRecords(LogSigns signs) {
     }
 
     private String reason(Ghost ghost) {
+        long from = ghost.range().from();
+        int epoch = ghost.epochAt(from);
+        if (signs.replication().content().options().coloursEpochs()
+                && epoch >= 0
+                && signs.log().epochAt(from - 1) == epoch) {
+            return say("deleted: on the leader, epoch %s ends before offset %s", epoch, NumberFormats.grouped(from));
+        }
         if (ghost.lost().isEmpty() && signs.log().logEndOffset() > ghost.range().from()) {
             return say("deleted: the new leader's records replace them");
         }

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Subject;
@@ -62,12 +64,33 @@ final class InSyncFrame {
             sign(above, group, frame.union(words(above, frame)));
         }
         if (groups.isEmpty()) {
-            sign(above, List.of(), words(above, geometry.cards().getFirst().inset(-padding())));
+            noMembers(above);
+        }
+    }
+
+    /// The words stand at the broker for which the partition waits.
+    private void noMembers(DrawingBuilder drawing) {
+        Box card =
+                replication.awaited().stream()
+                        .flatMap(node -> Stream.ofNullable(brokers.card(node)))
+                        .findFirst()
+                        .orElse(geometry.cards().getFirst());
+        Box box = words(drawing, card.inset(-padding()));
+        sign(drawing, List.of(), box);
+        if (replication.partition().isOffline()) {
+            drawing.sign(
+                    "no-leader-" + replication.partition().id(),
+                    replication.inSyncText(),
+                    box,
+                    SignMeaning.of(Sign.NO_LEADER, Ink.DANGER_TEXT, replication.subject()));
         }
     }
 
     private Box words(DrawingBuilder drawing, Box frame) {
         String text = replication.inSyncText();
+        if (replication.partition().isOffline() && drawing.pillWidth(text) > frame.width()) {
+            text = say("no leader");
+        }
         double x = frame.x() + Math.max(frame.width() * WORDS_AT, drawing.pillWidth(text) / 2);
         double y = Math.max(frame.y(), DrawingBuilder.PILL_HEIGHT / 2);
         return drawing.pill(x, y, text, replication.inSyncTextInk(), true);

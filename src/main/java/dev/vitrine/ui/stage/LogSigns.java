@@ -40,7 +40,12 @@ record LogSigns(Replication replication, LogDrawing drawn, FreeRoom room) {
         LogSigns signs = new LogSigns(new Replication(content, partition), drawn, room);
         new MissingRecords(signs).draw();
         if (detail == Detail.NAMED) {
+            if (content.options().coloursEpochs()) {
+                new EpochBands(signs).draw();
+            }
             new DroppedRecords(signs).draw();
+            new LostPlaces(signs).draw();
+            new FramedRecords(signs).draw();
         }
         new MarkLines(signs).draw();
         signs.inSync();

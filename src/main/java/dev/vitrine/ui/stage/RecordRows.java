@@ -68,6 +68,9 @@ final class RecordRows {
         Box box = new Box(x, top, width, measures.cellHeight());
         ReplicaView log = partition.log(node.id());
         if (log == null) {
+            if (node.faults().wiped()) {
+                EmptyDisk.draw(drawing, new Replication(content, partition), node.id(), box);
+            }
             return new Box(x, box.y(), measures.cellWidth(), box.height());
         }
         StageLogs.Room room =

@@ -39,6 +39,7 @@ final class ReplicaWords {
         if (!hasCopyLines && content.options().explains(Term.FOLLOWER)) {
             barrier();
         }
+        Replication.ofOnly(content).ifPresent(this::election);
         Replication.ofOnly(content).ifPresent(this::placeInList);
         Replication.ofOnly(content).ifPresent(this::tookOver);
     }
@@ -53,6 +54,13 @@ final class ReplicaWords {
                 && !content.options().explains(Term.PREFERRED_LEADER)) {
             SignMeaning meaning = SignMeaning.of(Sign.TOOK_OVER, Ink.ACCENT, only.replica(node));
             write("took-over", say("took over"), meaning, false);
+        }
+    }
+
+    private void election(Replication only) {
+        for (ElectionWords.Word word : new ElectionWords(only, node).all()) {
+            SignMeaning meaning = SignMeaning.of(word.sign(), word.ink(), only.replica(node));
+            write(word.sign().word(), word.text(), meaning, word.isFilled());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
@@ -97,8 +98,14 @@ record Replication(StageContent content, PartitionView partition) {
         return SettingsFold.minInSyncOf(content.snapshot(), partition);
     }
 
-    /// `in sync: 1, 2`, or `2 in sync, needs 2` once the minimum is explained.
+    /// `in sync: 1, 2`, or `2 in sync, needs 2` once the minimum is explained; or that nobody leads.
     String inSyncText() {
+        if (partition.isOffline()) {
+            List<Integer> awaited = awaited();
+            return awaited.size() == 1
+                    ? say("no leader: waiting for broker %s, the last in sync", awaited.getFirst())
+                    : say("no leader");
+        }
         List<Integer> isr = partition.isr();
         if (explainsMinimum()) {
             return say("%s in sync, needs %s", isr.size(), minimum());
@@ -106,6 +113,20 @@ record Replication(StageContent content, PartitionView partition) {
         return isr.isEmpty()
                 ? say("none in sync")
                 : say("in sync: %s", listed(isr.stream().sorted().toList()));
+    }
+
+    /// The replicas that could lead, while nobody does although another replica runs.
+    List<Integer> awaited() {
+        boolean waits =
+                partition.isOffline()
+                        && partition.replicas().stream()
+                                .anyMatch(node -> content.isUp(node) && !partition.elr().contains(node));
+        return waits ? partition.elr() : List.of();
+    }
+
+    /// Whether a text refers to a sign of a broker's replica.
+    boolean isNamed(Sign sign, int node) {
+        return content.options().refersTo(sign, new Subject.OfNode(node));
     }
 
     /// The colour of the in-sync frame.
@@ -118,30 +139,39 @@ record Replication(StageContent content, PartitionView partition) {
     }
 
     private boolean isBad() {
-        return hasTooFew() || partition.isr().isEmpty();
+        return hasTooFew() || partition.isr().isEmpty() || partition.isOffline();
     }
 
     /// The first offset of a stopped broker's log that the leader has not copied; [LogRow#NEVER] if
     /// there is none, or no leader.
     long notCopiedFrom(ReplicaView log) {
         ReplicaView leader = partition.log(partition.leader());
-        if (leader == null) {
-            return LogRow.NEVER;
-        }
+        return leader == null ? LogRow.NEVER : differsFrom(log, leader);
+    }
+
+    /// The first offset of a log from which on no other log has its records.
+    long onlyCopyFrom(ReplicaView log) {
+        return partition.logs().stream()
+                .filter(other -> other.node() != log.node())
+                .mapToLong(other -> differsFrom(log, other))
+                .reduce(log.logStartOffset(), Math::max);
+    }
+
+    private static long differsFrom(ReplicaView log, ReplicaView other) {
         // Two logs begin to differ only where one of them ends or starts an epoch.
         return Stream.concat(
-                        Stream.of(leader.logEndOffset()),
-                        Stream.concat(log.epochs().stream(), leader.epochs().stream())
+                        Stream.of(other.logEndOffset()),
+                        Stream.concat(log.epochs().stream(), other.epochs().stream())
                                 .map(start -> start.startOffset()))
-                .filter(offset -> offset < log.logEndOffset() && differ(log, leader, offset))
+                .filter(offset -> offset < log.logEndOffset() && differ(log, other, offset))
                 .min(Long::compare)
                 .orElse(LogRow.NEVER);
     }
 
-    private static boolean differ(ReplicaView log, ReplicaView leader, long offset) {
+    private static boolean differ(ReplicaView log, ReplicaView other, long offset) {
         int own = log.epochAt(offset);
-        int other = leader.epochAt(offset);
-        return offset >= leader.logEndOffset() || (own >= 0 && other >= 0 && own != other);
+        int its = other.epochAt(offset);
+        return offset >= other.logEndOffset() || (own >= 0 && its >= 0 && own != its);
     }
 
     static String listed(List<Integer> nodes) {

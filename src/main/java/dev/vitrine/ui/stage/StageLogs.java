@@ -252,9 +252,6 @@ record StageLogs(
         if (content.options().explains(Term.OFFSET)) {
             labels.offsets(top + RecordMeasures.OFFSETS / 2);
         }
-        if (content.options().coloursEpochs()) {
-            labels.epochNames(top + RecordMeasures.OFFSETS + RecordMeasures.MARK / 2);
-        }
     }
 
     /// The numbers below the cells are an element only while a text refers to them.

@@ -61,7 +61,7 @@ public enum Ink {
     };
 
     /// Epochs begin with another hue than partitions.
-    private static final int EPOCH_HUE = 3;
+    private static final int EPOCH_HUE = 1;
 
     /// The fill of the n-th hue; any number.
     public static Ink hue(int n) {

@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.PartitionPast;
 import dev.vitrine.projection.snapshot.ReplicaViews;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -33,7 +34,7 @@ class LogScrollTest {
                 List.of(),
                 rate,
                 0,
-                0);
+                0, PartitionPast.NONE);
     }
 
     private static ReplicaView log(int node, long start, long end, Ghost... ghosts) {

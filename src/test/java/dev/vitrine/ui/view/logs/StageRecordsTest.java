@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event.EpochStart;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.PartitionPast;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.LogRange;
@@ -93,7 +94,7 @@ class StageRecordsTest {
                 List.of(),
                 0,
                 0,
-                0);
+                0, PartitionPast.NONE);
     }
 
     private void show(PartitionView partition, int... down) {
