@@ -50,7 +50,8 @@ record DroppedRecords(LogSigns signs) {
             replaced(cells, range);
             return;
         }
-        Ink ink = ghost.lost().isEmpty() ? Ink.MUTED : Ink.DANGER_TEXT;
+        boolean isNamed = signs.replication().isNamed(Sign.DELETED, signs.log().node());
+        Ink ink = ghost.lost().isEmpty() && !isNamed ? Ink.MUTED : Ink.DANGER_TEXT;
         String text = reason(ghost);
         Optional<Box> words = below(cells, text);
         if (words.isEmpty()) {

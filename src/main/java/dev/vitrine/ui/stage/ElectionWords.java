@@ -15,7 +15,8 @@ import java.util.List;
 /// The words for a broker's header about who may lead the only partition, and how its leader came
 /// to lead.
 record ElectionWords(Replication replication, int node) {
-    record Word(Sign sign, String text, Ink ink, boolean isFilled) {}
+    /// @param brief for a header without room for the text
+    record Word(Sign sign, String text, String brief, Ink ink, boolean isFilled) {}
 
     /// The most important first.
     List<Word> all() {
@@ -32,7 +33,7 @@ record ElectionWords(Replication replication, int node) {
             words.add(
                     new Word(
                             Sign.MAY_NOT_LEAD,
-                            say("not in sync: may not lead"),
+                            say("not in sync: cannot lead"), say("cannot lead"),
                             Ink.WARNING_TEXT,
                             false));
         }
@@ -40,16 +41,16 @@ record ElectionWords(Replication replication, int node) {
                 && partition.past().hasUncleanLeader()
                 && replication.isNamed(Sign.UNCLEAN_LEADER, node)) {
             String text = say("elected although not in sync");
-            words.add(new Word(Sign.UNCLEAN_LEADER, text, Ink.WARNING_TEXT, true));
+            words.add(new Word(Sign.UNCLEAN_LEADER, text, say("unclean"), Ink.WARNING_TEXT, true));
         }
         if (cameBackEmpty() && replication.isNamed(Sign.EMPTY_DISK, node)) {
             String text = say("came back with an empty disk");
-            words.add(new Word(Sign.EMPTY_DISK, text, Ink.DANGER_TEXT, leads));
+            words.add(new Word(Sign.EMPTY_DISK, text, say("came empty"), Ink.DANGER_TEXT, leads));
         }
         if (leads && content.options().coloursEpochs()) {
             int epoch = partition.leaderEpoch();
             Ink ink = Ink.hueText(Ink.hueOfEpoch(epoch));
-            words.add(new Word(Sign.LEADER_EPOCH, say("leads with epoch %s", epoch), ink, true));
+            words.add(new Word(Sign.LEADER_EPOCH, say("leads with epoch %s", epoch), say("epoch %s", epoch), ink, true));
         }
         return words;
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
 record FramedRecords(LogSigns signs) {
     private static final double AIR = 2;
     private static final double RADIUS = 7;
-    private static final double EDGE = 2;
+    private static final double EDGE = 2.5;
 
     /// From the cells to below their offsets.
     private static final double FOOT = RecordMeasures.READ + RecordMeasures.OFFSETS;
@@ -69,12 +69,7 @@ record FramedRecords(LogSigns signs) {
             return;
         }
         DrawingBuilder drawing = signs.drawing();
-        Box frame =
-                new Box(
-                        cells.x() - AIR,
-                        cells.y() - AIR - 1,
-                        cells.width() + 2 * AIR,
-                        cells.height() + AIR + 1 + FOOT + 1);
+        Box frame = cells.inset(-AIR);
         Box box = frame;
         for (String text : texts) {
             Optional<Box> place = place(cells, frame, drawing.pillWidth(text));
@@ -89,15 +84,15 @@ record FramedRecords(LogSigns signs) {
                 sign.word(), texts[0], box, signs.meaning(sign, ink).at(range.from(), range.to()));
     }
 
-    /// Below the frame, or else after the row's last cell, or above the frame.
+    /// After the frame, or else below the offsets, or above the frame.
     private Optional<Box> place(Box cells, Box frame, double width) {
         FreeRoom room = signs.room();
         double height = DrawingBuilder.PILL_HEIGHT;
         double rightmost = room.area().right() - width - AIR;
         double x = Math.max(room.area().x(), Math.min(frame.centreX() - width / 2, rightmost));
-        Box below = new Box(x, frame.bottom(), width, height);
-        Box after = new Box(frame.right() + AIR, cells.centreY() - height / 2, width, height);
+        Box below = new Box(x, cells.bottom() + FOOT + AIR, width, height);
+        Box after = new Box(frame.right() + 2 * AIR, cells.centreY() - height / 2, width, height);
         Box above = new Box(x, frame.y() - height, width, height);
-        return List.of(below, after, above).stream().filter(room::isFree).findFirst();
+        return List.of(after, below, above).stream().filter(room::isFree).findFirst();
     }
 }

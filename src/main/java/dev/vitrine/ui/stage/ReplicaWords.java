@@ -12,6 +12,7 @@ import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Writes in the header of a broker's card what a lesson says about its replicas: that it cannot
 /// copy, that it arrives or leaves, and its place in the list of replicas. Words that do not fit
@@ -60,7 +61,8 @@ final class ReplicaWords {
     private void election(Replication only) {
         for (ElectionWords.Word word : new ElectionWords(only, node).all()) {
             SignMeaning meaning = SignMeaning.of(word.sign(), word.ink(), only.replica(node));
-            write(word.sign().word(), word.text(), meaning, word.isFilled());
+            String text = place(word.text()).isPresent() ? word.text() : word.brief();
+            write(word.sign().word(), text, meaning, word.isFilled());
         }
     }
 
@@ -99,10 +101,14 @@ final class ReplicaWords {
         return SignMeaning.of(Sign.REPLICA_LIST, ink, only.replica(node));
     }
 
-    private void write(String what, String text, SignMeaning meaning, boolean isFilled) {
+    private Optional<Box> place(String text) {
         double height = DrawingBuilder.PILL_HEIGHT;
         double width = drawing.pillWidth(text) + 2 * GAP;
-        room.rightOf(new Box(room.area().x(), y - height / 2, width, height))
+        return room.rightOf(new Box(room.area().x(), y - height / 2, width, height));
+    }
+
+    private void write(String what, String text, SignMeaning meaning, boolean isFilled) {
+        place(text)
                 .ifPresent(at -> {
                     Box box = drawing.pill(at.centreX(), y, text, meaning.ink(), isFilled);
                     drawing.sign(what + "-" + node, text, box, meaning);

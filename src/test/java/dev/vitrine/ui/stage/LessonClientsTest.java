@@ -68,7 +68,7 @@ class LessonClientsTest {
                 .containsExactly("Shop", "sends orders", "10 sent, 10 stored");
         assertThat(String.join(" ", texts(draw("lesson-waiting"), "client-shop")))
                 .isEqualTo(
-                        "Shop waits for every in-sync copy (acks=all) 17 sent, 10 stored"
+                        "Shop waits for every copy (acks=all) 17 sent, 10 stored"
                                 + " 5 waiting for an answer 2 failed");
     }
 
