@@ -72,6 +72,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
                     Map.entry("ui.stage.Addresses", "the port in bootstrap.servers"),
                     Map.entry("ui.stage.CardPart", "words, to break lines"),
+                    Map.entry("ui.stage.ChangedLog", "Kafka's name of an exception"),
                     Map.entry("ui.stage.ClientState", "Kafka's name of an exception"),
                     Map.entry("ui.stage.ClientSummary", "a producer's rate, to shorten its unit"),
                     Map.entry("ui.stage.ProducerSummary", "a producer's rate, to shorten its unit"),

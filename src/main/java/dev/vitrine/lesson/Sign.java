@@ -22,7 +22,8 @@ public enum Sign {
     NO_LEADER("the words that a partition has no leader, and for which broker it waits"),
     MAY_NOT_LEAD("the words at a running broker that is not in sync while nobody leads"),
     UNCLEAN_LEADER("the words at a leader that was not in sync at its election"),
-    EMPTY_DISK("the place of a log whose disk was wiped, or the words at a broker that came back so"),
+    EMPTY_DISK(
+            "the place of a log whose disk was wiped, or the words at a broker that came back so"),
     LEADER_EPOCH("the epoch of the leader"),
     EPOCH_RECORDS("the bands at the records of each leader epoch"),
     CHANGED_LOG("what a consumer did when the log no longer had records that it had read"),

@@ -71,7 +71,9 @@ final class PartitionFold implements Copyable {
             int next = event.leader();
             past = past.afterElection(next >= 0 && !isr.contains(next) && !elr.contains(next));
         }
-        past = past.afterLeavingIsr(isr.stream().filter(node -> !event.isr().contains(node)).toList());
+        past =
+                past.afterLeavingIsr(
+                        isr.stream().filter(node -> !event.isr().contains(node)).toList());
         replicas = List.copyOf(event.replicas());
         adding = List.copyOf(event.addingReplicas());
         removing = List.copyOf(event.removingReplicas());
@@ -227,7 +229,8 @@ final class PartitionFold implements Copyable {
                             lost,
                             recordsPerSecond,
                             batches,
-suppressedBatches, past);
+                            suppressedBatches,
+                            past);
             view = made;
         }
         return made;

@@ -75,10 +75,14 @@ record ClientSummary(
                                     || (!consumer.isOneOfMany()
                                             && CardPart.heightOf(order)
                                                     <= records * CardPart.Line.HEIGHT));
-            List<CardPart> changed = new ChangedLog(drawing, content, client, width).parts(received);
+            List<CardPart> changed =
+                    new ChangedLog(drawing, content, client, width).parts(received);
             extras.addAll(changed);
             if (changed.isEmpty()) {
-                extras.addAll(showsOrder ? order : consumer.received(received, table.isEmpty() ? records : 0));
+                extras.addAll(
+                        showsOrder
+                                ? order
+                                : consumer.received(received, table.isEmpty() ? records : 0));
             }
         } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
             parts.addAll(new ProducerSummary(drawing, content, view, width).parts(detail));

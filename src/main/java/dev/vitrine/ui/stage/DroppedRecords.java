@@ -96,7 +96,9 @@ record DroppedRecords(LogSigns signs) {
         if (signs.replication().content().options().coloursEpochs()
                 && epoch >= 0
                 && signs.log().epochAt(from - 1) == epoch) {
-            return say("deleted: on the leader, epoch %s ends before offset %s", epoch, NumberFormats.grouped(from));
+            return say(
+                    "deleted: on the leader, epoch %s ends before offset %s",
+                    epoch, NumberFormats.grouped(from));
         }
         if (ghost.lost().isEmpty() && signs.log().logEndOffset() > ghost.range().from()) {
             return say("deleted: the new leader's records replace them");

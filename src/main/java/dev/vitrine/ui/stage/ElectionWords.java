@@ -33,7 +33,8 @@ record ElectionWords(Replication replication, int node) {
             words.add(
                     new Word(
                             Sign.MAY_NOT_LEAD,
-                            say("not in sync: cannot lead"), say("cannot lead"),
+                            say("not in sync: cannot lead"),
+                            say("cannot lead"),
                             Ink.WARNING_TEXT,
                             false));
         }
@@ -50,7 +51,13 @@ record ElectionWords(Replication replication, int node) {
         if (leads && content.options().coloursEpochs()) {
             int epoch = partition.leaderEpoch();
             Ink ink = Ink.hueText(Ink.hueOfEpoch(epoch));
-            words.add(new Word(Sign.LEADER_EPOCH, say("leads with epoch %s", epoch), say("epoch %s", epoch), ink, true));
+            words.add(
+                    new Word(
+                            Sign.LEADER_EPOCH,
+                            say("leads with epoch %s", epoch),
+                            say("epoch %s", epoch),
+                            ink,
+                            true));
         }
         return words;
     }

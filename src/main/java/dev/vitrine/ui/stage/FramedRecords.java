@@ -72,7 +72,7 @@ record FramedRecords(LogSigns signs) {
         Box frame = cells.inset(-AIR);
         Box box = frame;
         for (String text : texts) {
-            Optional<Box> place = place(cells, frame, drawing.pillWidth(text));
+            Optional<Box> place = place(sign, cells, frame, drawing.pillWidth(text));
             if (place.isPresent()) {
                 Box at = place.get();
                 box = frame.union(drawing.pill(at.centreX(), at.centreY(), text, ink, true));
@@ -85,7 +85,7 @@ record FramedRecords(LogSigns signs) {
     }
 
     /// After the frame, or else below the offsets, or above the frame.
-    private Optional<Box> place(Box cells, Box frame, double width) {
+    private Optional<Box> place(Sign sign, Box cells, Box frame, double width) {
         FreeRoom room = signs.room();
         double height = DrawingBuilder.PILL_HEIGHT;
         double rightmost = room.area().right() - width - AIR;
@@ -93,6 +93,11 @@ record FramedRecords(LogSigns signs) {
         Box below = new Box(x, cells.bottom() + FOOT + AIR, width, height);
         Box after = new Box(frame.right() + 2 * AIR, cells.centreY() - height / 2, width, height);
         Box above = new Box(x, frame.y() - height, width, height);
-        return List.of(after, below, above).stream().filter(room::isFree).findFirst();
+        // Words after the high watermark would seem to mean the records that come there.
+        List<Box> places =
+                sign == Sign.COMMITTED_RECORDS
+                        ? List.of(below, above)
+                        : List.of(after, below, above);
+        return places.stream().filter(room::isFree).findFirst();
     }
 }

@@ -45,12 +45,23 @@ record LeftOut(List<String> topics, Set<String> clients) {
                             && !needs.showsClosed()
                             && !fromNow.contains(new Subject.OfClient(client.name()))
                             && !standsForGroup(client, now, snapshot);
-            if (isElsewhere || isOver) {
+            if (isElsewhere
+                    || isOver
+                    || (!needs.showsClosed() && used.isEmpty() && isGoneUnnamed(client, options))) {
                 clients.add(client.name());
             }
         }
         return new LeftOut(
                 usersTopics(snapshot).filter(topic -> !shown.contains(topic)).toList(), clients);
+    }
+
+    /// For a client without a topic, such as one that closed before its topic was deleted.
+    private static boolean isGoneUnnamed(ClientView client, StageOptions options) {
+        Subject subject = new Subject.OfClient(client.name());
+        return !client.isHere()
+                && client.group().isEmpty()
+                && options.references().stream()
+                        .noneMatch(each -> each.subjects().contains(subject));
     }
 
     private static Set<String> shownTopics(StepNeeds needs, Set<Subject> now, Snapshot snapshot) {

@@ -56,6 +56,7 @@ record LostPlaces(LogSigns signs) {
                                         at.centreX(), at.centreY(), text, Ink.DANGER_TEXT, true))
                         .map(places::union)
                         .orElse(places);
-        signs.sign("lost-places", text, box, signs.meaning(Sign.LOST, Ink.DANGER_TEXT).at(from, to));
+        signs.sign(
+                "lost-places", text, box, signs.meaning(Sign.LOST, Ink.DANGER_TEXT).at(from, to));
     }
 }

@@ -130,7 +130,10 @@ record ProducerSummary(
                     switch (acks) {
                         case "0" -> "waits for no answer (acks=0)";
                         case "1" -> "waits for the leader only (acks=1)";
-                        default -> options.explains(Term.MIN_INSYNC_REPLICAS) ? "waits for every in-sync copy (acks=all)" : "waits for every copy (acks=all)";
+                        default ->
+                                options.explains(Term.MIN_INSYNC_REPLICAS)
+                                        ? "waits for every in-sync copy (acks=all)"
+                                        : "waits for every copy (acks=all)";
                     });
         }
         String rate = producer.settings().getOrDefault("rate", "");

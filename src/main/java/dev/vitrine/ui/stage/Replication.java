@@ -98,7 +98,8 @@ record Replication(StageContent content, PartitionView partition) {
         return SettingsFold.minInSyncOf(content.snapshot(), partition);
     }
 
-    /// `in sync: 1, 2`, or `2 in sync, needs 2` once the minimum is explained; or that nobody leads.
+    /// `in sync: 1, 2`, or `2 in sync, needs 2` once the minimum is explained; or that nobody
+    /// leads.
     String inSyncText() {
         if (partition.isOffline()) {
             List<Integer> awaited = awaited();
@@ -120,7 +121,8 @@ record Replication(StageContent content, PartitionView partition) {
         boolean waits =
                 partition.isOffline()
                         && partition.replicas().stream()
-                                .anyMatch(node -> content.isUp(node) && !partition.elr().contains(node));
+                                .anyMatch(node ->
+                                        content.isUp(node) && !partition.elr().contains(node));
         return waits ? partition.elr() : List.of();
     }
 

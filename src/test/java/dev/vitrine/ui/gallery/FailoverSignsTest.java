@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /// The signs of copies, elections, disks and epochs. Broker 1 leads and has six records; the other
@@ -57,7 +56,13 @@ final class FailoverSignsTest {
         stage.setOptions(new StageOptions(true, terms, List.of(), Links.CLEAR, references, null));
         DrawingInput input =
                 new DrawingInput(
-                        script.snapshot(), script.nowMs(), WIDTH, HEIGHT, 0, null, Theme.LIGHT.palette());
+                        script.snapshot(),
+                        script.nowMs(),
+                        WIDTH,
+                        HEIGHT,
+                        0,
+                        null,
+                        Theme.LIGHT.palette());
         Drawing drawing = Fx.on(() -> stage.draw(input, new FontMeasure()));
         assertThat(LayoutFaults.of(drawing, WIDTH, HEIGHT, 1)).isEmpty();
         return drawing.elements().stream()
@@ -70,7 +75,9 @@ final class FailoverSignsTest {
         return elements(sign).stream()
                 .map(each -> {
                     Range at = each.value() instanceof SignMeaning its ? its.offsets() : null;
-                    return each.id() + " " + (at == null ? each.text() : at.from() + ".." + (at.to() - 1));
+                    return each.id()
+                            + " "
+                            + (at == null ? each.text() : at.from() + ".." + (at.to() - 1));
                 })
                 .toList();
     }
@@ -86,8 +93,10 @@ final class FailoverSignsTest {
 
     @Test
     void framesAppearOnlyWhileATextRefersToThem() {
-        assertThat(signs(Sign.COMMITTED_RECORDS)).containsExactly("committed-records-orders-0@1 0..3");
-        assertThat(signs(Sign.UNCOMMITTED_RECORDS)).containsExactly("uncommitted-records-orders-0@1 4..5");
+        assertThat(signs(Sign.COMMITTED_RECORDS))
+                .containsExactly("committed-records-orders-0@1 0..3");
+        assertThat(signs(Sign.UNCOMMITTED_RECORDS))
+                .containsExactly("uncommitted-records-orders-0@1 4..5");
         assertThat(signs(Sign.ONLY_COPY)).containsExactly("only-copy-orders-0@1 4..5");
 
         isNamed = false;
@@ -104,7 +113,10 @@ final class FailoverSignsTest {
         assertThat(signs(Sign.ONLY_COPY)).containsExactly("only-copy-orders-0@1 4..5");
         assertThat(signs(Sign.LEADER_EPOCH)).containsExactly("leader-epoch-2 leads with epoch 1");
         assertThat(signs(Sign.EPOCH_RECORDS))
-                .contains("epoch-0-orders-0@1 0..5", "epoch-0-orders-0@2 0..3", "epoch-1-orders-0@2 4..6");
+                .contains(
+                        "epoch-0-orders-0@1 0..5",
+                        "epoch-0-orders-0@2 0..3",
+                        "epoch-1-orders-0@2 4..6");
     }
 
     @Test
@@ -124,10 +136,23 @@ final class FailoverSignsTest {
         List<Integer> none = List.of();
         script.emit(
                 new Event.PartitionChanged(
-                        2, script.nowMs(), "orders", 0, List.of(1, 2, 3), none, none, none, List.of(1), none, -1, 1, 2));
+                        2,
+                        script.nowMs(),
+                        "orders",
+                        0,
+                        List.of(1, 2, 3),
+                        none,
+                        none,
+                        none,
+                        List.of(1),
+                        none,
+                        -1,
+                        1,
+                        2));
 
         assertThat(signs(Sign.NO_LEADER))
-                .containsExactly("no-leader-orders-0 no leader: waiting for broker 1, the last in sync");
+                .containsExactly(
+                        "no-leader-orders-0 no leader: waiting for broker 1, the last in sync");
         assertThat(elements(Sign.MAY_NOT_LEAD))
                 .extracting(DrawnElement::id)
                 .containsExactly("may-not-lead-2", "may-not-lead-3");
@@ -146,7 +171,8 @@ final class FailoverSignsTest {
         lastInSyncDies();
         wipe(1);
         script.partition("orders", 0, List.of(2), 2);
-        script.emit(new Event.RecordsLost(Event.OUTSIDE, script.nowMs(), "shop", "orders", 0, 4, 5));
+        script.emit(
+                new Event.RecordsLost(Event.OUTSIDE, script.nowMs(), "shop", "orders", 0, 4, 5));
 
         assertThat(signs(Sign.EMPTY_DISK))
                 .containsExactly("empty-disk-orders-0@1 empty disk: its records are gone");
@@ -166,6 +192,10 @@ final class FailoverSignsTest {
 
         received = List.of(dora, eve, new ReceivedRecord(3, 4, "Hal", "", false));
         assertThat(elements(Sign.CHANGED_LOG).getFirst().text().lines())
-                .containsExactly("offset 3 Dora", "offset 4 Eve lost", "went back to offset 4", "offset 4 Hal");
+                .containsExactly(
+                        "offset 3 Dora",
+                        "offset 4 Eve lost",
+                        "went back to offset 4",
+                        "offset 4 Hal");
     }
 }

@@ -34,7 +34,8 @@ class LogScrollTest {
                 List.of(),
                 rate,
                 0,
-                0, PartitionPast.NONE);
+                0,
+                PartitionPast.NONE);
     }
 
     private static ReplicaView log(int node, long start, long end, Ghost... ghosts) {

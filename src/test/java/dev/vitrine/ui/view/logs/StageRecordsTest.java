@@ -94,7 +94,8 @@ class StageRecordsTest {
                 List.of(),
                 0,
                 0,
-                0, PartitionPast.NONE);
+                0,
+                PartitionPast.NONE);
     }
 
     private void show(PartitionView partition, int... down) {
