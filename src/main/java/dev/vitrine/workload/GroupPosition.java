@@ -25,6 +25,13 @@ public record GroupPosition(List<Read> reads, long knownFrom) {
         return reads.getLast().consumer();
     }
 
+    /// Whether the last read came from a member that had lost the partition: another one had read
+    /// the record meanwhile, and had committed more.
+    public boolean endsLate(long committed) {
+        Read before = reads.get(Math.max(0, reads.size() - 2));
+        return !before.consumer().equals(consumer()) && before.offset() >= next() && committed > next();
+    }
+
     /// One past the offset that it read last.
     public long next() {
         return reads.getLast().offset() + 1;

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.workload.GroupPosition;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -62,6 +64,10 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
         String place =
                 knowsCommits && readings.beganAtCommit(last) ? say("committed %s", offset) : offset;
         String name = TurnControl.nameOf(last.after().consumer());
+        Reader reader = readings.reader();
+        if (new GroupPosition(reader.reads(), reader.knownFrom()).endsLate(reader.committed())) {
+            return List.of(say("%s finished it too late", name), say("too late"));
+        }
         if (last.changesMember()) {
             return List.of(
                     say("%s took over at %s", name, place),

@@ -4,27 +4,47 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.stream.Stream;
 
 /// Writes "never read" at the places of deleted records that a group has not read.
 record MissedRecords(SignLines lines, StageOptions options) {
     void draw(Box line, Readings readings) {
         ReaderMarks.Reader reader = readings.reader();
+        CellRun.of(readings.cells(), cell -> isMissed(cell, reader) ? true : null)
+                .forEach(run -> draw(line, reader, run.from(), run.to()));
+    }
+
+    /// The shortest word may be wider than its places.
+    private void draw(Box line, ReaderMarks.Reader reader, long from, long to) {
+        DrawingBuilder drawing = lines.drawing();
         String group = reader.group().name();
-        for (CellRun<Boolean> run :
-                CellRun.of(readings.cells(), cell -> isMissed(cell, reader) ? true : null)) {
-            long count = run.to() - run.from();
-            String whole = say("%s never read these %s", group, count);
-            RecordWords.Word word =
-                    new RecordWords.Word(
-                            "missed-" + group,
-                            count > 1 ? whole : say("never read"),
-                            count > 1 ? say("%s never read", count) : say("missed"),
-                            say("Deleted before %s read it", group),
-                            reader.meaning(Sign.MISSED, Ink.DANGER_TEXT, lines.replica()));
-            new RecordWords(lines).draw(line, new CellRun<>(word, run.from(), run.to()));
+        Box cells = lines.at(line, from, to);
+        String text =
+                Stream.of(say("%s never read these %s", group, to - from), say("%s never read", to - from))
+                        .filter(each -> to - from > 1 && drawing.pillWidth(each) <= cells.width())
+                        .findFirst()
+                        .orElse(say("missed"));
+        double width = Math.max(cells.width(), drawing.pillWidth(text));
+        double x = StageGeometry.clamp(Math.rint(cells.centreX() - width / 2), line.x(), line.right() - width);
+        Box box = SignLines.in(line, x, width);
+        if (lines.take(box)) {
+            Tint fill = Tint.of(Ink.DANGER_TEXT);
+            drawing.add(new Shape.Plate(box, box.height() / 2, fill, null, 0, Shape.Dash.SOLID));
+            drawing.labelCentred(box.centreX(), box.centreY(), text, TextStyle.STRONG, Tint.of(Ink.CARD), fill);
+            lines.describe(
+                    lines.log().row().id("missed-" + group) + "-" + from,
+                    text,
+                    say("Deleted before %s read it", group),
+                    box,
+                    reader.meaning(Sign.MISSED, Ink.DANGER_TEXT, lines.replica()).at(from, to));
         }
     }
 

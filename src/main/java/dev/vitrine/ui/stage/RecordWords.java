@@ -154,14 +154,14 @@ record RecordWords(SignLines lines) {
         return readings.hasSkipped(cell)
                 ? new Word(
                         "skipped-" + group,
-                        say("skipped"),
+                        lines.hasOneLine() ? say("skipped") : say("skipped by %s", group),
                         say("skipped"),
                         say("Skipped by %s: it was never read", group),
                         reader.meaning(Sign.SKIPPED, Ink.DANGER_TEXT, lines.replica()))
                 : null;
     }
 
-    void draw(Box line, CellRun<Word> run) {
+    private void draw(Box line, CellRun<Word> run) {
         Word word = run.value();
         DrawingBuilder drawing = lines.drawing();
         double width = drawing.pillWidth(word.text);

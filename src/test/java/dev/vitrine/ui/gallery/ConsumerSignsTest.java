@@ -314,6 +314,18 @@ class ConsumerSignsTest {
     }
 
     @Test
+    void memberThatFinishesAfterItsSuccessorHasNotTakenOver() {
+        orders(1);
+        annReads(Map.of(), 0);
+        script.grow("orders", 0, 4);
+        script.commit("kitchen", new TopicPartition("orders", 0), 4);
+        contents = new CannedRecords().reads("kitchen", "ben", 4).reads("kitchen", "ann", 1);
+
+        assertThat(texts(Sign.CONTINUED)).containsExactly("Ann finished it too late");
+        assertThat(texts(Sign.POSITION)).containsExactly("kitchen reads next: 4");
+    }
+
+    @Test
     void staticMemberTakesThePlaceOfTheOneWithItsName() {
         orders(1);
         annReads(Map.of("group.instance.id", "stove"), 0);
