@@ -29,7 +29,9 @@ public record GroupPosition(List<Read> reads, long knownFrom) {
     /// the record meanwhile, and had committed more.
     public boolean endsLate(long committed) {
         Read before = reads.get(Math.max(0, reads.size() - 2));
-        return !before.consumer().equals(consumer()) && before.offset() >= next() && committed > next();
+        return !before.consumer().equals(consumer())
+                && before.offset() >= next()
+                && committed > next();
     }
 
     /// One past the offset that it read last.

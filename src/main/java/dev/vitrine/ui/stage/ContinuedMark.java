@@ -1,7 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.workload.GroupPosition;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
@@ -14,6 +12,7 @@ import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.workload.GroupPosition;
 
 import org.jspecify.annotations.Nullable;
 

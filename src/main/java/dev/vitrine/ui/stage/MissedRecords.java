@@ -28,17 +28,22 @@ record MissedRecords(SignLines lines, StageOptions options) {
         String group = reader.group().name();
         Box cells = lines.at(line, from, to);
         String text =
-                Stream.of(say("%s never read these %s", group, to - from), say("%s never read", to - from))
+                Stream.of(
+                                say("%s never read these %s", group, to - from),
+                                say("%s never read", to - from))
                         .filter(each -> to - from > 1 && drawing.pillWidth(each) <= cells.width())
                         .findFirst()
                         .orElse(say("missed"));
         double width = Math.max(cells.width(), drawing.pillWidth(text));
-        double x = StageGeometry.clamp(Math.rint(cells.centreX() - width / 2), line.x(), line.right() - width);
+        double x =
+                StageGeometry.clamp(
+                        Math.rint(cells.centreX() - width / 2), line.x(), line.right() - width);
         Box box = SignLines.in(line, x, width);
         if (lines.take(box)) {
             Tint fill = Tint.of(Ink.DANGER_TEXT);
             drawing.add(new Shape.Plate(box, box.height() / 2, fill, null, 0, Shape.Dash.SOLID));
-            drawing.labelCentred(box.centreX(), box.centreY(), text, TextStyle.STRONG, Tint.of(Ink.CARD), fill);
+            drawing.labelCentred(
+                    box.centreX(), box.centreY(), text, TextStyle.STRONG, Tint.of(Ink.CARD), fill);
             lines.describe(
                     lines.log().row().id("missed-" + group) + "-" + from,
                     text,

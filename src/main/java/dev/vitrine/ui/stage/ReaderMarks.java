@@ -178,7 +178,8 @@ final class ReaderMarks {
             PartitionView view =
                     content.snapshot().partition(lag.id().topic(), lag.id().partition());
             ReplicaView log = view == null ? null : view.log(view.leader());
-            if (hasJumped(lag.id(), position, lag.committed()) || position.endsLate(lag.committed())) {
+            if (hasJumped(lag.id(), position, lag.committed())
+                    || position.endsLate(lag.committed())) {
                 return lag.committed();
             }
             long next = log == null ? position.next() : log.afterMarkers(position.next());
