@@ -107,7 +107,10 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
     /// The longest first.
     private List<String> texts(CellRun<Long> batch) {
         if (!content.options().explains(Term.IDEMPOTENCE) || !isNumberingTheSubject()) {
-            return List.of(say("one batch"), say("batch"));
+            RecordId id = record(batch.from()).id();
+            return id != null && hasSeveralProducers()
+                    ? List.of(say("batch from %s", TurnControl.nameOf(id.producer())), say("batch"))
+                    : List.of(say("one batch"), say("batch"));
         }
         String numbers = numbers(batch);
         return numbers.isEmpty()
@@ -115,9 +118,14 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
                 : List.of(say("batch no. %s", numbers), say("no. %s", numbers), numbers);
     }
 
+    private boolean hasSeveralProducers() {
+        String topic = lines.log().row().log().id().topic();
+        return content.left().stream().filter(each -> each.topics().contains(topic)).count() > 1;
+    }
+
     /// Numbers are the default. They tell something only beside a producer that has none.
     private boolean isNumberingTheSubject() {
-        return content.left().stream()
+        return content.snapshot().clients().stream()
                 .anyMatch(each -> "off".equals(each.settings().get("idempotence")));
     }
 

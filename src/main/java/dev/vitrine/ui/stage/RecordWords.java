@@ -45,12 +45,17 @@ record RecordWords(SignLines lines) {
         if (id == null) {
             return null;
         }
+        SignMeaning order = SignMeaning.of(Sign.OVERTAKEN, Ink.DANGER_TEXT, lines.replica());
+        if (options.refersTo(order)) {
+            // The word for duplicates would take the room of these.
+            return overtaken(cell, id, cells, order);
+        }
         // An audit also finds the copies that the row does not show, but it comes later.
         RecordFate fate = contents.fate(id);
         long shown = cells.stream().filter(other -> id.equals(id(other))).count();
         long copies = Math.max(shown, fate == null ? 0 : fate.copies());
         if (copies < 2) {
-            return overtaken(cell, id, cells, options);
+            return null;
         }
         String text = copies == 2 ? say("stored twice") : say("stored %s times", copies);
         return new Word(
@@ -95,11 +100,7 @@ record RecordWords(SignLines lines) {
 
     /// A word for a record that has changed places with another one of its producer.
     private @Nullable Word overtaken(
-            Cell cell, RecordId id, List<Cell> cells, StageOptions options) {
-        SignMeaning meaning = SignMeaning.of(Sign.OVERTAKEN, Ink.DANGER_TEXT, lines.replica());
-        if (!options.refersTo(meaning)) {
-            return null;
-        }
+            Cell cell, RecordId id, List<Cell> cells, SignMeaning meaning) {
         for (Cell other : cells) {
             RecordId its = id(other);
             boolean isAhead = cell.offset() < other.offset();
