@@ -165,8 +165,10 @@ final class LinkLines {
             double end = brokers.wireY(use.node(), use.id()) - ABOVE_READERS;
             double y = StageGeometry.clamp(end, box.centreY(), box.bottom() - 12);
             Stroke stroke = new Stroke(USE_WIDTH, hueTint(use.id(), USE_SHARE), Shape.Dash.SOLID);
-            drawing.add(
-                    wire(new Key(use.client(), use.node(), false, use.id()), box, y, card, stroke));
+            Shape.Wire wire =
+                    new Shape.Wire(
+                            card.right(), end, box.x(), y, USE_WIDTH, stroke.tint(), stroke.dash());
+            drawing.add(pastOthers(card, wire));
             LineMarks.arrow(drawing, card.right() + 6, card.right() + 1, end, stroke.tint());
             wires.put(
                     new Key(use.client(), use.node(), true, use.id()),
