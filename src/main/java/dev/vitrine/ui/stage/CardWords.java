@@ -1,5 +1,11 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.projection.snapshot.Subject;
+
+import dev.vitrine.ui.draw.DrawnElement;
+
+import java.util.ArrayList;
+
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -12,6 +18,7 @@ import java.util.Optional;
 /// room in any of its forms is left out.
 record CardWords(DrawingBuilder drawing, StageContent content, BrokerCards brokers) {
     private static final double GAP = 4;
+    private static final double HIGH_ROW = 56;
 
     /// @param forms the longest first
     record Pill(String id, SignMeaning meaning, boolean isFilled, List<String> forms) {
@@ -33,9 +40,17 @@ record CardWords(DrawingBuilder drawing, StageContent content, BrokerCards broke
         write(node, pill, List.of(brokers.headerY(node)));
     }
 
-    /// After the records of a replica, or else in the header.
+    /// After the records of a replica, below them in a high row, or else in the header.
     void atRow(int node, TopicPartition id, Pill pill) {
-        write(node, pill, List.of(brokers.wireY(node, id), brokers.headerY(node)));
+        Subject replica = new Subject.OfReplica(id.topic(), id.partition(), node);
+        List<Double> lines = new ArrayList<>(List.of(brokers.wireY(node, id)));
+        drawing.drawing(0, 0).elements().stream()
+                .filter(each -> each.role() == DrawnElement.Role.REPLICA && replica.equals(each.subject()))
+                .map(DrawnElement::bounds)
+                .filter(row -> row.height() >= HIGH_ROW)
+                .forEach(row -> lines.add(row.bottom() - GAP - DrawingBuilder.PILL_HEIGHT / 2));
+        lines.add(brokers.headerY(node));
+        write(node, pill, lines);
     }
 
     private void write(int node, Pill pill, List<Double> lines) {

@@ -84,7 +84,9 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
                             ? each.result().isFailure()
                                     || (each.isRepeat() && !delivery.hasFailed())
                             : each.result() == Delivery.Result.REFUSED;
-            if (isShown && !isStopped) {
+            // An arrow from a broker that is down would look like a new answer.
+            boolean isOver = each.result() == Delivery.Result.STORED && !content.isUp(each.node());
+            if (isShown && !isStopped && !isOver) {
                 all.add(new Exchange(producer, kind(each.result()), each, 0));
             }
         }

@@ -51,7 +51,7 @@ record RouteNotes(DrawingBuilder drawing, StageContent content, ClientView clien
         List<CardPart> learnt = new ArrayList<>();
         for (NodeView broker : content.brokers()) {
             if (!addresses.unreachable(broker.id()).isEmpty()) {
-                String text = say("wrong address of broker %s", broker.id());
+                String text = say("broker %s: wrong address", broker.id());
                 learnt.addAll(lines(text, TextStyle.STRONG, Ink.DANGER_TEXT));
             }
         }

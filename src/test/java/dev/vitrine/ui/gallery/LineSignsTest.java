@@ -187,6 +187,17 @@ final class LineSignsTest {
     }
 
     @Test
+    void storedRepeatLeavesWithItsBroker() {
+        send(1, "Gil 30 €");
+        script.ask("shop", 1, "Produce", "orders-0");
+        failOver();
+        store(2, 1);
+        assertThat(signs()).contains("sent-again-shop@2: sent again");
+        script.end(2, Event.Ending.KILLED);
+        assertThat(signs()).noneMatch(sign -> sign.contains("shop@2"));
+    }
+
+    @Test
     void brokerThatDiesWithARequestGivesNoAnswer() {
         send(1, "Gil 30 €");
         script.ask("shop", 1, "Produce", "orders-0");
