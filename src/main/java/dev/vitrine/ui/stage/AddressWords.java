@@ -79,6 +79,14 @@ record AddressWords(CardWords words) {
                         Ink.ACCENT,
                         new Subject.OfClient(client),
                         new Subject.OfNode(broker.id()));
-        words.inHeader(broker.id(), new Pill("bootstrap-" + client, meaning, false, whole, brief));
+        words.inHeader(
+                broker.id(),
+                new Pill(
+                        "bootstrap-" + client,
+                        meaning,
+                        false,
+                        whole,
+                        brief,
+                        say("bootstrap server")));
     }
 }

@@ -1,16 +1,13 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.projection.snapshot.Subject;
-
-import dev.vitrine.ui.draw.DrawnElement;
-
-import java.util.ArrayList;
-
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,8 +33,14 @@ record CardWords(DrawingBuilder drawing, StageContent content, BrokerCards broke
         }
     }
 
+    /// In the header, or else on the last line of the card.
     void inHeader(int node, Pill pill) {
-        write(node, pill, List.of(brokers.headerY(node)));
+        Box card = brokers.card(node);
+        if (card != null) {
+            double last = card.bottom() - GAP - DrawingBuilder.PILL_HEIGHT / 2;
+            double header = brokers.headerY(node);
+            write(node, pill, card.height() < HIGH_ROW ? List.of(header) : List.of(header, last));
+        }
     }
 
     /// After the records of a replica, below them in a high row, or else in the header.
@@ -45,7 +48,8 @@ record CardWords(DrawingBuilder drawing, StageContent content, BrokerCards broke
         Subject replica = new Subject.OfReplica(id.topic(), id.partition(), node);
         List<Double> lines = new ArrayList<>(List.of(brokers.wireY(node, id)));
         drawing.drawing(0, 0).elements().stream()
-                .filter(each -> each.role() == DrawnElement.Role.REPLICA && replica.equals(each.subject()))
+                .filter(each ->
+                        each.role() == DrawnElement.Role.REPLICA && replica.equals(each.subject()))
                 .map(DrawnElement::bounds)
                 .filter(row -> row.height() >= HIGH_ROW)
                 .forEach(row -> lines.add(row.bottom() - GAP - DrawingBuilder.PILL_HEIGHT / 2));

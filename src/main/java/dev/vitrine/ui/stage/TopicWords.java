@@ -50,15 +50,30 @@ record TopicWords(CardWords words) {
         if (refersTo(Sign.NEW_TOPIC, subject)) {
             if (creation().automatic().contains(topic.name())) {
                 String whole = say("Kafka created the topic “%s” by itself", topic.name());
-                write(first, Sign.NEW_TOPIC, Ink.WARNING_TEXT, whole, say("Kafka created “%s”", topic.name()));
+                write(
+                        first,
+                        Sign.NEW_TOPIC,
+                        Ink.WARNING_TEXT,
+                        whole,
+                        say("Kafka created “%s”", topic.name()));
             } else if (creation().requested().contains(topic.name())) {
                 String whole = say("the topic “%s” is created", topic.name());
-                write(first, Sign.NEW_TOPIC, Ink.GOOD_TEXT, whole, say("new topic %s", topic.name()));
+                write(
+                        first,
+                        Sign.NEW_TOPIC,
+                        Ink.GOOD_TEXT,
+                        whole,
+                        say("new topic %s", topic.name()));
             }
         }
         if (refersTo(Sign.UNREAD_TOPIC, subject) && !isRead(topic)) {
             String whole = say("nobody reads the topic “%s”", topic.name());
-            write(first, Sign.UNREAD_TOPIC, Ink.DANGER_TEXT, whole, say("nobody reads “%s”", topic.name()));
+            write(
+                    first,
+                    Sign.UNREAD_TOPIC,
+                    Ink.DANGER_TEXT,
+                    whole,
+                    say("nobody reads “%s”", topic.name()));
         }
         if (refersTo(Sign.ONLY_REPLICA, subject) && first.replicas().size() == 1) {
             if (content().isUp(first.preferredLeader())) {
@@ -92,7 +107,8 @@ record TopicWords(CardWords words) {
         String whole = all.size() == 1 ? say("has no replica of %s", all.getFirst().id()) : brief;
         SignMeaning meaning = SignMeaning.of(Sign.NO_REPLICA, Ink.WARNING_TEXT, subject);
         words.inHeader(
-                broker.id(), new Pill("no-replica-" + broker.id(), meaning, true, whole, brief));
+                broker.id(),
+                new Pill("no-replica-" + broker.id(), meaning, true, whole, brief, say("empty")));
     }
 
     private void autoCreate(NodeView broker, Subject subject) {
