@@ -12,12 +12,14 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.workload.ConsumerPlan;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +57,7 @@ public final class GroupsSideBySide {
     private static final double COLUMN_MAX = 520;
 
     private final DrawingBuilder drawing;
+    private final TextMeasure measure;
     private final DrawingInput input;
     private final StageContent content;
     private final RecordContents contents;
@@ -65,6 +68,7 @@ public final class GroupsSideBySide {
             RecordContents contents,
             TextMeasure measure) {
         this.drawing = new DrawingBuilder(measure);
+        this.measure = measure;
         this.input = input;
         this.content = content;
         this.contents = contents;
@@ -168,7 +172,13 @@ public final class GroupsSideBySide {
         if (lit != null) {
             NamedElements.of(lit, elements).light(drawing);
         }
-        return drawing.drawing(input.width(), whole);
+        DrawingBuilder rings = new DrawingBuilder(measure);
+        Rings.draw(rings, elements, input.pointedOut());
+        // As with the brokers, what a lesson points at has an element, but no visible ring.
+        List<DrawnElement> all = new ArrayList<>(rings.drawing(input.width(), whole).elements());
+        all.addAll(elements);
+        List<Shape> shapes = drawing.drawing(input.width(), whole).shapes();
+        return new Drawing(input.width(), whole, shapes, List.copyOf(all));
     }
 
     private GroupColumn column(String name) {
