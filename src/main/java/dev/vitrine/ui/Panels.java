@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import java.util.stream.Stream;
+
 import static dev.vitrine.text.Texts.english;
 
 import dev.vitrine.ui.common.Appearance;
@@ -31,8 +33,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /// The layout with all panels: the stage with its zoom, metrics above, the lesson on the left, the
-/// inspector on the right, and the time bar and tabs below. Each panel can be hidden. The
-/// preferences store which panels are open, the open tab and the zoom.
+/// inspector on the right, and the time bar and tabs below. The panels are closed at first.
+/// The preferences store those that the user opens, the open tab and the zoom.
 final class Panels {
     private static final double STAGE_WIDTH_MIN = 360;
     private static final double STAGE_HEIGHT_MIN = 260;
@@ -51,8 +53,8 @@ final class Panels {
     private final ZoomControl zoom;
     private Supplier<List<Node>> focusOrder = List::of;
 
-    /// Whether panels are changing for projector mode, not by the user.
-    private boolean makingRoom;
+    /// Whether panels are changing for projector mode or for a selection. That is not stored.
+    private boolean isTemporary;
 
     /// @param hasLesson whether a lesson is played
     Panels(
@@ -128,7 +130,7 @@ final class Panels {
                 });
         regions.layouts().getChildren().add(glossary);
         Node left = fold(Side.LEFT).panel();
-        focusOrder = () -> List.of(topBar, left, stage, inspector, timeBar, drawer.getCenter());
+        focusOrder = () -> List.of(topBar, left, stage, inspector, timeBar, drawer.firstStop());
         followPreferences(frame);
     }
 
@@ -140,8 +142,8 @@ final class Panels {
             String name = side.name().toLowerCase(Locale.ROOT);
             fold.openProperty().set(preferences.isOpen(name));
             fold.openProperty()
-                    .subscribe(open -> {
-                        if (!narrow.isFolding() && !makingRoom) {
+                    .subscribe((was, open) -> {
+                        if (!narrow.isFolding() && !isTemporary) {
                             preferences.open(name, open);
                         }
                     });
@@ -168,6 +170,12 @@ final class Panels {
         return Objects.requireNonNull(folds.get(side), side.name());
     }
 
+    /// Whether this layout is shown, and not the lesson view or the course.
+    boolean areShown() {
+        return Stream.iterate((Node) stage, Objects::nonNull, Node::getParent)
+                .allMatch(Node::isVisible);
+    }
+
     MetricRow metrics() {
         return metrics;
     }
@@ -189,6 +197,13 @@ final class Panels {
         }
     }
 
+    /// Opens the inspector, for something that the user has clicked.
+    void inspect() {
+        isTemporary = true;
+        fold(Side.RIGHT).openProperty().set(true);
+        isTemporary = false;
+    }
+
     /// Hides or shows the row of metrics.
     void toggleMetrics() {
         metrics.setVisible(!metrics.isVisible());
@@ -198,7 +213,7 @@ final class Panels {
     /// In projector mode the stage gets more room. The panels are restored afterwards.
     void toggleProjector() {
         boolean chosen = !appearance.isForProjector();
-        makingRoom = true;
+        isTemporary = true;
         if (chosen) {
             folds.forEach((side, fold) -> openBefore.put(side, fold.openProperty().get()));
             fold(Side.RIGHT).openProperty().set(false);
@@ -206,7 +221,7 @@ final class Panels {
         } else {
             openBefore.forEach((side, open) -> fold(side).openProperty().set(open));
         }
-        makingRoom = false;
+        isTemporary = false;
         appearance.setProjector(chosen);
     }
 }

@@ -218,6 +218,15 @@ final class TopBar implements RunTitle {
         onAdd(addConsumer, form);
     }
 
+    /// Opens the form of the button that adds a producer.
+    void askForProducer() {
+        addProducer.fire();
+    }
+
+    void askForConsumer() {
+        addConsumer.fire();
+    }
+
     private void onAdd(Button button, Consumer<Node> form) {
         button.setOnAction(event -> form.accept(button.isVisible() ? button : add));
     }

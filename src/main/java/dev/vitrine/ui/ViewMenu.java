@@ -60,6 +60,12 @@ record ViewMenu(
         projector.setSelected(appearance.isForProjector());
         projector.setOnAction(event -> panels.toggleProjector());
         items.add(projector);
+        if (panels.areShown()) {
+            CheckMenuItem metrics = new CheckMenuItem(say("Metrics  (M)"));
+            metrics.setSelected(panels.metrics().isVisible());
+            metrics.setOnAction(event -> panels.toggleMetrics());
+            items.add(metrics);
+        }
         items.add(item(say("Show the lesson to a class  (F5)"), lecture::start));
         items.add(new SeparatorMenuItem());
         addChoices(

@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.event.TopicPartition;
+
 import static dev.vitrine.text.Texts.english;
 
 import dev.vitrine.projection.snapshot.Subject;
@@ -35,6 +37,7 @@ final class ViewTabs {
     private final TextExport exports;
     private final WhyView why = new WhyView();
     private final ChecksView checks = new ChecksView();
+    private final LogsView logs;
     private final Drawer drawer;
     private final CollapsiblePane fold;
 
@@ -42,7 +45,8 @@ final class ViewTabs {
         this.run = run;
         this.current = current;
         this.exports = exports;
-        List<View> views = new ArrayList<>(createPictures());
+        logs = createLogs();
+        List<View> views = new ArrayList<>(createPictures(logs));
         views.addAll(List.of(checks, why));
         drawer = new Drawer(run.model(), views);
         drawer.setOnWhy(line -> {
@@ -55,13 +59,23 @@ final class ViewTabs {
                         english("Hide events and views"),
                         english("Show events and views"),
                         drawer);
+        fold.openProperty().subscribe(isOpen -> drawer.setFolded(!isOpen));
+        drawer.setOnTab(() -> fold.openProperty().set(true));
     }
 
     /// The views that a step of a lesson can also show beside the stage.
     List<View> createPictures() {
+        return createPictures(createLogs());
+    }
+
+    private LogsView createLogs() {
+        return new LogsView(current.logs(), ZoneId.systemDefault());
+    }
+
+    private List<View> createPictures(LogsView logsView) {
         return List.of(
                 new TimelineView(exports::save, run.travel()::goTo, this::runStartMs),
-                new LogsView(current.logs(), ZoneId.systemDefault()),
+                logsView,
                 new GroupsView(this::runStartMs),
                 new TransactionsView(this::runStartMs),
                 new LedgerView(current.ledger(), this::mark),
@@ -104,6 +118,13 @@ final class ViewTabs {
         List<String> ids = drawer.ids();
         int at = ids.indexOf(drawer.shownProperty().get());
         open(ids.get(Math.floorMod(at + step, ids.size())));
+    }
+
+    /// Selects a replica, and explains one of its records in the view of the logs.
+    void openRecord(Subject.OfReplica replica, long offset) {
+        run.model().selectionProperty().set(replica);
+        logs.choose(new TopicPartition(replica.topic(), replica.partition()), offset);
+        open(logs.id());
     }
 
     void openChecks() {

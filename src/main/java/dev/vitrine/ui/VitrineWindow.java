@@ -110,7 +110,7 @@ public final class VitrineWindow implements AutoCloseable {
         tabs = new ViewTabs(view, current, exports);
 
         // The run, and what acts on it.
-        LessonFocus focus = new LessonFocus(model, view.layout(), view.stage(), tabs::open);
+        LessonFocus focus = new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
         sessions =
                 new Sessions(options, view, lesson, bar, notifications, commands, current, focus);
         overlays = new Overlays(sessions::playFreely, popovers);
@@ -228,6 +228,7 @@ public final class VitrineWindow implements AutoCloseable {
     private void connectParts() {
         view.setListener(follower);
         view.stage().setOnAction(brokers::act);
+        view.layout().setOnPress(new StageClicks(view.stage(), bar, panels, tabs)::press);
         tabs.drawer().setOnAction(brokers::act);
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);

@@ -109,11 +109,14 @@ final class OpenWindow implements AutoCloseable {
     }
 
     static OpenWindow ofThreeBrokers(int basePort, LessonLibrary lessons) {
-        OpenWindow opened = with(StartOptions.ofFreePlay(basePort), lessons);
-        Await.until("the cluster runs", () -> opened.window.session() != null);
-        opened.session().awaitReady();
-        Await.until("three brokers on the stage", () -> opened.hasElement("broker-3"));
-        return opened;
+        return with(StartOptions.ofFreePlay(basePort), lessons).withBrokers();
+    }
+
+    private OpenWindow withBrokers() {
+        Await.until("the cluster runs", () -> window.session() != null);
+        session().awaitReady();
+        Await.until("three brokers on the stage", () -> hasElement("broker-3"));
+        return this;
     }
 
     /// Starts a lesson as people do: on the first screen, from the course, with the mouse.
@@ -138,8 +141,19 @@ final class OpenWindow implements AutoCloseable {
 
     static OpenWindow with(
             StartOptions opening, WindowPreferences preferences, LessonLibrary lessons) {
+        return of(() -> new WindowParts(opening, preferences, lessons));
+    }
+
+    /// Opens free play as it is for a new user, with closed panels, and waits for its brokers.
+    static OpenWindow asAtFirst(WindowPreferences preferences) {
+        LessonLibrary lessons = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        StartOptions opening = StartOptions.ofFreePlay(0);
+        return of(() -> new WindowParts(new VitrineWindow(opening, preferences, lessons))).withBrokers();
+    }
+
+    private static OpenWindow of(Supplier<WindowParts> create) {
         return Fx.on(() -> {
-            WindowParts window = new WindowParts(opening, preferences, lessons);
+            WindowParts window = create.get();
             Stage stage = new Stage();
             window.open(stage);
             return new OpenWindow(window, stage);

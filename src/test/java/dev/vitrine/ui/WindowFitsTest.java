@@ -288,12 +288,13 @@ class WindowFitsTest {
     }
 
     @Test
-    void aFoldedDrawerLeavesTheStageItsRoom() {
+    void aFoldedDrawerHasOnlyItsTabs() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
             window.panels().toggle(Side.BOTTOM);
             CannedWindow.settle(window);
-            assertThat(((Region) node("#unfold-bottom").getParent()).getHeight()).isLessThan(28);
+            assertThat(((Region) node("#unfold-bottom").getParent()).getHeight()).isLessThan(40);
+            assertThat(middle("#unfold-bottom")).isCloseTo(middle("#tab-story"), within(1.0));
             window.panels().toggle(Side.BOTTOM);
             return true;
         });

@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import java.util.List;
+
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -28,8 +30,17 @@ import org.jspecify.annotations.Nullable;
 final class WindowParts implements AutoCloseable {
     private final VitrineWindow window;
 
+    /// A window whose user has opened all panels.
     WindowParts(StartOptions options, WindowPreferences preferences, LessonLibrary library) {
+        for (String panel : List.of("left", "right", "bottom", "metrics")) {
+            preferences.open(panel, true);
+        }
         window = new VitrineWindow(options, preferences, library);
+    }
+
+    /// A window with the panels that its preferences have.
+    WindowParts(VitrineWindow window) {
+        this.window = window;
     }
 
     /// Shows the window and starts the cluster.

@@ -346,8 +346,9 @@ public final class WindowPreferences {
         set("language", language);
     }
 
+    /// A panel is closed until the user opens it.
     public boolean isOpen(String panel) {
-        return !kept.getProperty(panel, "open").equals("folded");
+        return kept.getProperty(panel, "folded").equals("open");
     }
 
     public void open(String panel, boolean open) {

@@ -25,7 +25,7 @@ public final class LessonFocus {
     /// The zoom level that the lesson chose last; null when it chose none.
     private @Nullable ZoomLevel chosen;
 
-    /// @param tabs opens a tab below the stage by its id
+    /// @param tabs chooses a tab below the stage by its id; a closed panel stays closed
     public LessonFocus(
             WindowModel model, StageLayout layout, DrawingView stage, Consumer<String> tabs) {
         this.model = model;

@@ -34,6 +34,11 @@ public interface DrawingSource {
         return false;
     }
 
+    /// Whether the mouse becomes a hand over an element.
+    default boolean isButton(DrawnElement element) {
+        return element.action() != null;
+    }
+
     /// An element was clicked, or Enter was pressed on it. Called before the view handles it.
     ///
     /// @return whether this source handled it; then a redraw is needed

@@ -266,7 +266,7 @@ public final class DrawingView extends Region {
         if (source.hovered(element)) {
             redraw();
         }
-        setCursor(element != null && element.action() != null ? Cursor.HAND : Cursor.DEFAULT);
+        setCursor(element != null && source.isButton(element) ? Cursor.HAND : Cursor.DEFAULT);
         if (element == null || element.tip().isEmpty()) {
             Tooltip.uninstall(this, tooltip);
         } else {
@@ -331,7 +331,7 @@ public final class DrawingView extends Region {
         }
         DrawnElement element = at(event.getX(), event.getY());
         boolean isPlace =
-                element == null || (element.subject() == null && element.action() == null);
+                element == null || (element.subject() == null && !source.isButton(element));
         if (isPlace && source.pressed(event.getX(), event.getY() + scrollY)) {
             redraw();
         } else {

@@ -37,7 +37,13 @@ public final class Forms {
     public static final String TRANSACTIONAL_ID = "transactional.id";
 
     /// A topic to create.
-    public record Topic(String name, int partitions, int replicas, int minInSync) {
+    ///
+    /// @param settings values for [FormSetting#OF_TOPIC]
+    public record Topic(String name, int partitions, int replicas, int minInSync, Map<String, String> settings) {
+        public Topic(String name, int partitions, int replicas, int minInSync) {
+            this(name, partitions, replicas, minInSync, Map.of());
+        }
+
         public static Topic suggested(Snapshot snapshot) {
             long brokers = running(snapshot);
             int replicas = (int) Math.clamp(brokers, 1, REPLICAS_WANTED);
@@ -68,7 +74,7 @@ public final class Forms {
                 return Optional.of(
                         say("The minimum of in-sync replicas can be 1 to %s.", replicas));
             }
-            return Optional.empty();
+            return FormSetting.rejection(FormSetting.OF_TOPIC, settings);
         }
     }
 
@@ -77,6 +83,7 @@ public final class Forms {
     /// @param keys of its records in turn, separated by commas; empty for none
     /// @param recordBytes minimum size of a value; 0 for the smallest possible
     /// @param transactionalId empty for a producer without transactions
+    /// @param settings values for [FormSetting#OF_PRODUCER]
     public record Producer(
             String name,
             String topic,
@@ -84,8 +91,13 @@ public final class Forms {
             int recordsPerSecond,
             String keys,
             int recordBytes,
-            String transactionalId) {
-        /// A producer without transactions.
+            String transactionalId,
+            Map<String, String> settings) {
+        /// Without keys, a producer changes the partition after each batch. With Kafka's default of
+        /// 16 384 bytes this would take minutes at a rate that one can watch.
+        private static final String BATCH_BYTES = "256";
+
+        /// A producer with small batches and without transactions.
         public Producer(
                 String name,
                 String topic,
@@ -93,7 +105,7 @@ public final class Forms {
                 int recordsPerSecond,
                 String keys,
                 int recordBytes) {
-            this(name, topic, acks, recordsPerSecond, keys, recordBytes, "");
+            this(name, topic, acks, recordsPerSecond, keys, recordBytes, "", Map.of(FormSetting.BATCH_SIZE, BATCH_BYTES));
         }
 
         public static Producer suggested(Snapshot snapshot) {
@@ -107,6 +119,10 @@ public final class Forms {
         }
 
         public static Producer of(ProducerPlan plan) {
+            Map<String, String> settings = FormSetting.among(FormSetting.OF_PRODUCER, plan.settings());
+            if (!plan.idempotent() && plan.acks().equals("all")) {
+                settings.put(FormSetting.IDEMPOTENCE, "false");
+            }
             return new Producer(
                     plan.name(),
                     plan.topic(),
@@ -114,7 +130,7 @@ public final class Forms {
                     (int) plan.recordsPerSecond(),
                     String.join(", ", plan.keys()),
                     plan.recordBytes(),
-                    plan.transactionalId());
+                    plan.transactionalId(), settings);
         }
 
         /// The error for a new producer, if any.
@@ -138,9 +154,38 @@ public final class Forms {
             if (!ACKS.contains(acks)) {
                 return Optional.of(say("Acks must be all, 1 or 0."));
             }
-            return transactionalId.isEmpty() || acks.equals("all")
-                    ? Optional.empty()
-                    : Optional.of(say("A producer with transactions needs acks=all."));
+            if (!transactionalId.isEmpty() && !isIdempotent()) {
+                return Optional.of(
+                        acks.equals("all")
+                                ? say("A producer with transactions must be idempotent.")
+                                : say("A producer with transactions needs acks=all."));
+            }
+            return FormSetting.rejection(FormSetting.OF_PRODUCER, settings);
+        }
+
+        private boolean isIdempotent() {
+            return acks.equals("all") && !"false".equals(settings.get(FormSetting.IDEMPOTENCE));
+        }
+
+        /// Changes a plan to these values.
+        public ProducerPlan plan(ProducerPlan base) {
+            ProducerPlan plan =
+                    new ProducerPlan(
+                            base.name(),
+                            base.topic(),
+                            base.partition(),
+                            acks,
+                            isIdempotent(),
+                            keyList(),
+                            base.values(),
+                            recordBytes,
+                            recordsPerSecond,
+                            base.settings());
+            for (FormSetting each : FormSetting.OF_PRODUCER) {
+                plan = plan.with(each.name(), settings.getOrDefault(each.name(), ""));
+            }
+            // The plan has a field of its own for idempotence.
+            return plan.with(FormSetting.IDEMPOTENCE, "").with(TRANSACTIONAL_ID, transactionalId);
         }
 
         public List<String> keyList() {
@@ -172,6 +217,7 @@ public final class Forms {
     /// @param assignor one of [#ASSIGNORS]
     /// @param commit when it commits, as text of [ConsumerPlan.Commit]
     /// @param processingMs processing time per record
+    /// @param settings values for [FormSetting#OF_CONSUMER]
     public record Consumer(
             String name,
             String group,
@@ -180,7 +226,7 @@ public final class Forms {
             String assignor,
             String isolation,
             String commit,
-            int processingMs) {
+            int processingMs, Map<String, String> settings) {
         public Consumer(String name, String group, String topic) {
             this(
                     name,
@@ -190,7 +236,7 @@ public final class Forms {
                     DEFAULT,
                     ISOLATIONS.getFirst(),
                     ConsumerPlan.Commit.AUTO.text(),
-                    0);
+                    0, Map.of());
         }
 
         public static Consumer suggested(Snapshot snapshot) {
@@ -210,7 +256,7 @@ public final class Forms {
                     Assignors.of(plan),
                     settings.getOrDefault(ISOLATION, ISOLATIONS.getFirst()),
                     plan.commit().text(),
-                    (int) plan.processingMs());
+                    (int) plan.processingMs(), FormSetting.among(FormSetting.OF_CONSUMER, settings));
         }
 
         public static List<String> commits() {
@@ -239,7 +285,7 @@ public final class Forms {
                                 "The time per record can be 0 to %s ms.",
                                 ConsumerPlan.PROCESSING_MS_MAX));
             }
-            return Optional.empty();
+            return FormSetting.rejection(FormSetting.OF_CONSUMER, settings);
         }
 
         /// Changes a plan to these values.
@@ -248,6 +294,9 @@ public final class Forms {
                     base.with(commitOf(commit), processingMs)
                             .with(PROTOCOL, protocol)
                             .with(ISOLATION, isolation);
+            for (FormSetting each : FormSetting.OF_CONSUMER) {
+                plan = plan.with(each.name(), settings.getOrDefault(each.name(), ""));
+            }
             return Assignors.put(plan, assignor, isClassic());
         }
 

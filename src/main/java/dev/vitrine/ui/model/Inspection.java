@@ -1,5 +1,7 @@
 package dev.vitrine.ui.model;
 
+import dev.vitrine.projection.snapshot.Subject;
+
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 
@@ -63,10 +65,15 @@ public record Inspection(
     /// @param columns names; those that start with `#` have numbers and are aligned to the right
     /// @param rows one cell per column, at most [#ROWS_MAX] rows
     /// @param more the number of hidden rows
-    public record Table(String heading, List<String> columns, List<List<String>> rows, int more) {
+    /// @param subjects what a click on the first cell of each row selects; empty for nothing
+    public record Table(String heading, List<String> columns, List<List<String>> rows, int more, List<Subject> subjects) {
         public static Table of(String heading, List<String> columns, List<List<String>> rows) {
             int shown = Math.min(rows.size(), ROWS_MAX);
-            return new Table(heading, columns, rows.subList(0, shown), rows.size() - shown);
+            return new Table(heading, columns, rows.subList(0, shown), rows.size() - shown, List.of());
+        }
+
+        Table about(List<? extends Subject> all) {
+            return new Table(heading, columns, rows, more, List.copyOf(all));
         }
     }
 }

@@ -354,6 +354,8 @@ record Inspector(
                                         topic.configs()
                                                 .getOrDefault(PartitionInspector.MIN_IN_SYNC, "–")))
                         .toList();
+        List<Subject.OfTopic> subjects =
+                topics.stream().map(topic -> new Subject.OfTopic(topic.name())).toList();
         List<Table> tables =
                 rows.isEmpty()
                         ? List.of()
@@ -364,7 +366,7 @@ record Inspector(
                                                 say("topic"),
                                                 "#" + say("partitions"),
                                                 "#" + say("min in-sync")),
-                                        rows));
+                                        rows).about(subjects));
         return new Inspection(say("cluster"), say("The cluster"), details, null, tables);
     }
 

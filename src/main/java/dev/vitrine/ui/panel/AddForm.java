@@ -1,5 +1,11 @@
 package dev.vitrine.ui.panel;
 
+import dev.vitrine.ui.model.FormSetting;
+
+import javafx.scene.layout.StackPane;
+
+import java.util.Map;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.theme.Fxml;
@@ -76,6 +82,29 @@ public class AddForm extends VBox {
                 add(control.getId(), String.valueOf(control.getProperties().get(LABEL)), control);
             }
         }
+    }
+
+    /// Adds a second page with settings of Kafka, and a button that turns to it and back. The form
+    /// keeps its size.
+    ///
+    /// @param first the values that are set already
+    final SettingFields offer(List<FormSetting> offered, Map<String, String> first) {
+        SettingFields settings = new SettingFields(getId(), offered, first);
+        settings.setHgap(rows.getHgap());
+        settings.setVgap(rows.getVgap());
+        settings.visibleProperty().bind(rows.visibleProperty().not());
+        StackPane pages = new StackPane();
+        getChildren().set(getChildren().indexOf(rows), pages);
+        pages.getChildren().addAll(rows, settings);
+        Button turn = new Button(say("More settings"));
+        turn.setId(getId() + "-more");
+        turn.setMinWidth(USE_PREF_SIZE);
+        turn.setOnAction(event -> {
+            rows.setVisible(!rows.isVisible());
+            turn.setText(say(rows.isVisible() ? "More settings" : "Back"));
+        });
+        foot.getChildren().addAll(0, List.of(turn, PanelParts.gap()));
+        return settings;
     }
 
     /// Information above the button.

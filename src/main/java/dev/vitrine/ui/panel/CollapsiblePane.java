@@ -5,7 +5,6 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -14,6 +13,7 @@ import javafx.scene.layout.VBox;
 import java.util.Locale;
 
 /// A panel at a side of the window that can be hidden. Then only a narrow strip is left.
+/// The panel at the bottom stays, and makes itself low.
 public final class CollapsiblePane extends StackPane {
     /// Aligns the button with a panel's heading, and with the drawer's tabs.
     private static final Insets BESIDE_HEADING = new Insets(14, 8, 0, 0);
@@ -21,8 +21,6 @@ public final class CollapsiblePane extends StackPane {
     private static final Insets BESIDE_TABS = new Insets(17, 8, 0, 0);
 
     private final BooleanProperty open = new SimpleBooleanProperty(this, "open", true);
-    private final Node content;
-    private final VBox strip;
     private final Region panel;
 
     /// @param side of the window
@@ -48,21 +46,20 @@ public final class CollapsiblePane extends StackPane {
         fold.setId("fold-" + side.name().toLowerCase(Locale.ROOT));
         StackPane.setAlignment(fold, Pos.TOP_RIGHT);
         StackPane.setMargin(fold, side == Side.BOTTOM ? BESIDE_TABS : BESIDE_HEADING);
-        content = new StackPane(panel, fold);
+        StackPane content = new StackPane(panel, fold);
         Button unfold = PanelParts.iconButton(back, show, () -> open.set(true));
         unfold.getStyleClass().add(PanelStyles.QUIET);
         unfold.setId("unfold-" + side.name().toLowerCase(Locale.ROOT));
-        strip = new VBox(unfold);
-        strip.getStyleClass().add(PanelStyles.STRIP);
         if (side == Side.BOTTOM) {
-            strip.getStyleClass().add(PanelStyles.LOW);
+            StackPane.setAlignment(unfold, Pos.CENTER_RIGHT);
+            StackPane.setMargin(unfold, new Insets(0, BESIDE_TABS.getRight(), 0, 0));
+            getChildren().setAll(content);
+            open.subscribe((was, isOpen) -> content.getChildren().set(1, isOpen ? fold : unfold));
+        } else {
+            VBox strip = new VBox(unfold);
+            strip.getStyleClass().add(PanelStyles.STRIP);
+            open.subscribe(isOpen -> getChildren().setAll(isOpen ? content : strip));
         }
-        getChildren().setAll(content);
-        open.subscribe(this::arrange);
-    }
-
-    private void arrange() {
-        getChildren().setAll(open.get() ? content : strip);
     }
 
     public BooleanProperty openProperty() {

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.panel;
 
+import dev.vitrine.ui.model.FormSetting;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.model.Forms;
@@ -24,6 +26,7 @@ final class ConsumerForm extends AddForm {
     @FXML private ChoiceField commit;
     @FXML private NumberField processing;
     private final Supplier<List<String>> topics;
+    private final SettingFields settings;
 
     ConsumerForm(Forms.Consumer first, boolean isNew, Supplier<List<String>> topics) {
         super(
@@ -36,6 +39,7 @@ final class ConsumerForm extends AddForm {
             getControls().removeAll(List.of(name, group, topic));
         }
         arrange();
+        settings = offer(FormSetting.OF_CONSUMER, first.settings());
         name.setText(first.name());
         topic.offer(topics, first.topic());
         group.setText(first.group());
@@ -55,6 +59,6 @@ final class ConsumerForm extends AddForm {
                 assignor.chosen(),
                 isolation.chosen(),
                 commit.chosen(),
-                processing.getValue());
+                processing.getValue(), settings.entered());
     }
 }

@@ -34,7 +34,7 @@ import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 
 /// The part below the stage: the events as text and the views, one tab each. Its upper edge can be
-/// dragged.
+/// dragged. While it is folded it shows only its tabs.
 @SuppressWarnings("NullAway.Init")
 public final class Drawer extends BorderPane {
     /// The tab with the events as text.
@@ -63,6 +63,7 @@ public final class Drawer extends BorderPane {
 
     private static final PseudoClass SMALL = PseudoClass.getPseudoClass("small");
     private static final PseudoClass CLOSE = PseudoClass.getPseudoClass("close");
+    private static final PseudoClass FOLDED = PseudoClass.getPseudoClass("folded");
 
     @FXML private ResponsiveRow head;
     @FXML private HBox tabRow;
@@ -75,6 +76,8 @@ public final class Drawer extends BorderPane {
     private final DrawingView view;
     private final ReadOnlyStringWrapper shown = new ReadOnlyStringWrapper(this, "shown", "");
     private DoubleConsumer onHeight = height -> {};
+    private Runnable onTab = () -> {};
+    private boolean isFolded;
 
     /// The height that the user chose; zero for none.
     private double chosen;
@@ -125,7 +128,7 @@ public final class Drawer extends BorderPane {
                     tabRow.pseudoClassStateChanged(CLOSE, close);
                     head.fit();
                 });
-        setOnMouseMoved(event -> setCursor(event.getY() < EDGE ? Cursor.V_RESIZE : null));
+        setOnMouseMoved(event -> setCursor(!isFolded && event.getY() < EDGE ? Cursor.V_RESIZE : null));
         setOnMouseDragged(event -> {
             if (Cursor.V_RESIZE.equals(getCursor())) {
                 height(getHeight() - event.getY());
@@ -148,7 +151,10 @@ public final class Drawer extends BorderPane {
                 .bind(Bindings.concat(tab.textProperty(), ". ", tip.textProperty()));
         tab.setToggleGroup(group);
         tab.setMinWidth(Region.USE_PREF_SIZE);
-        tab.setOnAction(event -> open(id));
+        tab.setOnAction(event -> {
+            open(id);
+            onTab.run();
+        });
         tabs.put(id, tab);
         return tab;
     }
@@ -174,9 +180,9 @@ public final class Drawer extends BorderPane {
         View tabView = views.get(id);
         ToggleButton tab = tabs.get(tabView == null ? STORY : id);
         if (tab != null) {
-            tab.setSelected(true);
+            tab.setSelected(!isFolded);
         }
-        List<Node> its = tabView == null ? story.tools() : tabView.tools();
+        List<Node> its = isFolded ? List.of() : tabView == null ? story.tools() : tabView.tools();
         tools.getChildren().setAll(its);
         tools.setManaged(!its.isEmpty());
         its.forEach(Drawer::keepWhole);
@@ -186,16 +192,33 @@ public final class Drawer extends BorderPane {
         } else {
             view.setSource(tabView);
             setCenter(view);
-            view.show(snapshot, nowMs);
+            show(snapshot, nowMs);
         }
+        PanelParts.show(getCenter(), !isFolded);
         shown.set(tabView == null ? STORY : id);
         fit();
+    }
+
+    public void setFolded(boolean isFolded) {
+        this.isFolded = isFolded;
+        pseudoClassStateChanged(FOLDED, isFolded);
+        open(shown.get());
+    }
+
+    /// @param onTab runs after the user has chosen a tab
+    public void setOnTab(Runnable onTab) {
+        this.onTab = onTab;
+    }
+
+    /// Where the keyboard enters it.
+    public Node firstStop() {
+        return isFolded ? tabRow : getCenter();
     }
 
     public void show(Snapshot snapshot, long nowMs) {
         this.snapshot = snapshot;
         this.nowMs = nowMs;
-        if (getCenter() == view) {
+        if (getCenter() == view && !isFolded) {
             view.show(snapshot, nowMs);
         }
     }
@@ -240,7 +263,7 @@ public final class Drawer extends BorderPane {
         double suitable = isStory ? HEIGHT : Math.max(HEIGHT, room * VIEW_SHARE);
         double wanted = chosen > 0 ? chosen : Math.round(suitable);
         double most = room > 0 ? room - STAGE_MIN : wanted;
-        double height = Math.clamp(wanted, HEIGHT_MIN, Math.max(HEIGHT_MIN, most));
+        double height = isFolded ? USE_COMPUTED_SIZE : Math.clamp(wanted, HEIGHT_MIN, Math.max(HEIGHT_MIN, most));
         setMinHeight(height);
         setPrefHeight(height);
         setMaxHeight(height);

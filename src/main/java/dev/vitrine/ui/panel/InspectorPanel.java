@@ -201,7 +201,9 @@ public final class InspectorPanel extends VBox {
             tables.getChildren().removeLast();
         }
         while (tables.getChildren().size() < shown.size()) {
-            tables.getChildren().add(new TableGrid());
+            TableGrid table = new TableGrid();
+            table.setOnSelect(model.selectionProperty()::set);
+            tables.getChildren().add(table);
         }
         for (int i = 0; i < shown.size(); i++) {
             ((TableGrid) tables.getChildren().get(i)).show(shown.get(i));

@@ -31,7 +31,7 @@ public final class PanelStyles {
     static final String LARGE_KEYS = "v-large-keys";
     static final String FOLD = "v-fold";
     static final String STRIP = "v-strip";
-    static final String LOW = "v-low";
+    static final String LINK = "v-table-link";
 
     /// The URL of the panels' style sheet.
     public static String sheet() {

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.panel;
 
+import dev.vitrine.ui.model.FormSetting;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.model.Forms;
@@ -23,6 +25,7 @@ final class ProducerForm extends AddForm {
     @FXML private NumberField bytes;
     @FXML private TextField transactionalId;
     private final Supplier<List<String>> topics;
+    private final SettingFields settings;
 
     ProducerForm(Forms.Producer first, boolean isNew, Supplier<List<String>> topics) {
         super(
@@ -35,6 +38,7 @@ final class ProducerForm extends AddForm {
             getControls().removeAll(List.of(name, topic));
         }
         arrange();
+        settings = offer(FormSetting.OF_PRODUCER, first.settings());
         name.setText(first.name());
         topic.offer(topics, first.topic());
         acks.offer(Forms.ACKS, first.acks());
@@ -52,6 +56,6 @@ final class ProducerForm extends AddForm {
                 rate.getValue(),
                 keys.getText(),
                 bytes.getValue(),
-                transactionalId.getText().strip());
+                transactionalId.getText().strip(), settings.entered());
     }
 }

@@ -1,5 +1,13 @@
 package dev.vitrine.ui.panel;
 
+import javafx.scene.input.KeyCode;
+
+import javafx.scene.AccessibleRole;
+
+import java.util.function.Consumer;
+
+import dev.vitrine.projection.snapshot.Subject;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.model.Inspection.Table;
@@ -28,6 +36,8 @@ final class TableGrid extends VBox {
     private final Label more = new Label();
     private List<String> columns = List.of();
     private final List<List<Label>> cells = new ArrayList<>();
+    private List<Subject> subjects = List.of();
+    private Consumer<Subject> onSelect = subject -> {};
 
     TableGrid() {
         grid.getStyleClass().add(PanelStyles.TABLE);
@@ -36,9 +46,16 @@ final class TableGrid extends VBox {
         getChildren().setAll(heading, grid);
     }
 
+    /// @param onSelect gets the subject of a row whose name is pressed
+    void setOnSelect(Consumer<Subject> onSelect) {
+        this.onSelect = onSelect;
+    }
+
     void show(Table table) {
         heading.setAccessibleText(table.heading());
-        if (!columns.equals(table.columns())) {
+        boolean hadLinks = !subjects.isEmpty();
+        subjects = table.subjects();
+        if (!columns.equals(table.columns()) || hadLinks == subjects.isEmpty()) {
             restart(table.columns());
         }
         while (cells.size() > table.rows().size()) {
@@ -132,6 +149,22 @@ final class TableGrid extends VBox {
             grid.add(cell, column, cells.size() + 1);
             row.add(cell);
         }
+        if (!subjects.isEmpty()) {
+            link(row.getFirst(), cells.size());
+        }
         cells.add(row);
+    }
+
+    private void link(Label cell, int row) {
+        cell.getStyleClass().add(PanelStyles.LINK);
+        cell.setAccessibleRole(AccessibleRole.HYPERLINK);
+        cell.setFocusTraversable(true);
+        cell.setOnMouseClicked(event -> onSelect.accept(subjects.get(row)));
+        cell.setOnKeyPressed(event -> {
+            if (event.getCode() == KeyCode.ENTER) {
+                event.consume();
+                onSelect.accept(subjects.get(row));
+            }
+        });
     }
 }

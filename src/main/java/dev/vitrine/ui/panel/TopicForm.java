@@ -1,5 +1,7 @@
 package dev.vitrine.ui.panel;
 
+import dev.vitrine.ui.model.FormSetting;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.model.Forms;
@@ -17,11 +19,13 @@ final class TopicForm extends AddForm {
     @FXML private NumberField partitions;
     @FXML private NumberField replicas;
     @FXML private NumberField inSync;
+    private final SettingFields settings;
 
     TopicForm(Forms.Topic first) {
         super("add-topic", say("New topic"), say("Create topic"));
         Fxml.load("topic-form.fxml", this);
         arrange();
+        settings = offer(FormSetting.OF_TOPIC, first.settings());
         name.setText(first.name());
         partitions.offer(1, Forms.PARTITIONS_MAX, first.partitions());
         replicas.offer(1, REPLICAS_MAX, first.replicas());
@@ -33,6 +37,6 @@ final class TopicForm extends AddForm {
                 name.getText().strip(),
                 partitions.getValue(),
                 replicas.getValue(),
-                inSync.getValue());
+                inSync.getValue(), settings.entered());
     }
 }

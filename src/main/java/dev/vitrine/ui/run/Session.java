@@ -1,5 +1,7 @@
 package dev.vitrine.ui.run;
 
+import java.util.TreeMap;
+
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
@@ -53,10 +55,6 @@ public final class Session implements AutoCloseable {
 
     /// Kafka's default is 50. In a small cluster their events would hide all others.
     private static final String INTERNAL_PARTITIONS = "3";
-
-    /// Without keys, a producer changes the partition after each batch. With Kafka's default of 16
-    /// 384 bytes this would take minutes at a rate that one can watch.
-    private static final String BATCH_BYTES = "256";
 
     private final LiveRun run;
     private final @Nullable Player player;
@@ -241,54 +239,20 @@ public final class Session implements AutoCloseable {
     }
 
     public void create(Forms.Topic topic) {
+        Map<String, String> settings = new TreeMap<>(topic.settings());
+        settings.put("min.insync.replicas", Integer.toString(topic.minInSync()));
         perform(
                 new Action.CreateTopic(
-                        new TopicPlan(
-                                topic.name(),
-                                topic.partitions(),
-                                topic.replicas(),
-                                List.of(),
-                                Map.of(
-                                        "min.insync.replicas",
-                                        Integer.toString(topic.minInSync())))));
+                        new TopicPlan(topic.name(), topic.partitions(), topic.replicas(), List.of(), settings)));
     }
 
     public void start(Forms.Producer wanted) {
-        perform(
-                new Action.StartProducer(
-                        new ProducerPlan(
-                                        wanted.name(),
-                                        wanted.topic(),
-                                        -1,
-                                        wanted.acks(),
-                                        wanted.acks().equals("all"),
-                                        wanted.keyList(),
-                                        List.of(),
-                                        wanted.recordBytes(),
-                                        wanted.recordsPerSecond(),
-                                        Map.of("batch.size", BATCH_BYTES))
-                                .with(Forms.TRANSACTIONAL_ID, wanted.transactionalId())));
+        perform(new Action.StartProducer(wanted.plan(ProducerPlan.of(wanted.name(), wanted.topic()))));
     }
 
     /// Restarts a producer with other settings.
     public void change(Forms.Producer wanted) {
-        ProducerPlan now = workload.producer(wanted.name()).plan();
-        boolean idempotent =
-                wanted.acks().equals("all") && (now.idempotent() || !now.acks().equals("all"));
-        change(
-                new Action.StartProducer(
-                        new ProducerPlan(
-                                        now.name(),
-                                        now.topic(),
-                                        now.partition(),
-                                        wanted.acks(),
-                                        idempotent,
-                                        wanted.keyList(),
-                                        now.values(),
-                                        wanted.recordBytes(),
-                                        wanted.recordsPerSecond(),
-                                        now.settings())
-                                .with(Forms.TRANSACTIONAL_ID, wanted.transactionalId())));
+        change(new Action.StartProducer(wanted.plan(workload.producer(wanted.name()).plan())));
     }
 
     public void start(Forms.Consumer wanted) {

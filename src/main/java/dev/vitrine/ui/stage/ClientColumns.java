@@ -1,5 +1,9 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.ui.draw.DrawnElement;
+
+import java.util.stream.Stream;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
@@ -73,8 +77,8 @@ final class ClientColumns {
     ClientPlaces draw(StageGeometry geometry) {
         Box left = column(geometry.clients());
         Box right = column(geometry.groups());
-        draw(left, producers(left));
-        draw(right, consumers(right));
+        draw(left, producers(left), "hidden-producers");
+        draw(right, consumers(right), "hidden-consumers");
         return places;
     }
 
@@ -190,7 +194,8 @@ final class ClientColumns {
         items.addAll(ClientOutline.of(content, summary.controls(), produces));
         if (items.isEmpty() && options.showsInternals()) {
             String words = say(produces ? "no producer yet" : "no consumer yet");
-            items.add(new ColumnItem.Empty(words));
+            StageButton add = produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
+            items.add(new ColumnItem.Empty(words, content.isExplored() ? add : null));
         }
     }
 
@@ -199,7 +204,8 @@ final class ClientColumns {
                 + GAP_MIN * Math.max(0, items.size() - 1);
     }
 
-    private void draw(Box column, List<ColumnItem> items) {
+    /// @param moreId of the button for the items that do not fit
+    private void draw(Box column, List<ColumnItem> items, String moreId) {
         List<ColumnItem> shown = fitting(items, column.height());
         double[] tops = tops(column, shown);
         for (int i = 0; i < tops.length; i++) {
@@ -210,9 +216,31 @@ final class ClientColumns {
         if (shown.size() < items.size()) {
             String more = "+ " + say("%s more", NumberFormats.grouped(items.size() - shown.size()));
             Tint ground = Tint.of(Ink.STAGE);
-            drawing.label(
-                    column.x(), column.bottom() + 8, more, TextStyle.SMALL, Ink.MUTED, ground);
+            double y = column.bottom() + 8;
+            Ink ink = content.isExplored() ? Ink.ACCENT : Ink.MUTED;
+            double end = drawing.label(column.x(), y, more, TextStyle.SMALL, ink, ground);
+            if (content.isExplored()) {
+                List<StageButton.Hidden> hidden =
+                        items.stream().filter(item -> !shown.contains(item)).flatMap(ClientColumns::named).toList();
+                Box box = new Box(column.x(), y - 8, end - column.x(), 16);
+                String tip = say("Choose one of those that have no room");
+                drawing.add(new DrawnElement(moreId, DrawnElement.Role.BUTTON, more, "", tip, box).with(new StageButton.More(hidden)));
+            }
         }
+    }
+
+    private static Stream<StageButton.Hidden> named(ColumnItem item) {
+        return switch (item) {
+            case ClientCard card -> {
+                String name = card.client().name();
+                yield Stream.of(new StageButton.Hidden(name, new Subject.OfClient(name)));
+            }
+            case GroupFrame frame -> {
+                String name = frame.head().name();
+                yield Stream.of(new StageButton.Hidden(name, new Subject.OfGroup(name)));
+            }
+            case ClientOutline _, ColumnItem.Empty _ -> Stream.empty();
+        };
     }
 
     /// Leaves out items until the rest fits or only one is left: those of the lowest rank first,

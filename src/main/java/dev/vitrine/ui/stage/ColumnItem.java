@@ -1,5 +1,11 @@
 package dev.vitrine.ui.stage;
 
+import org.jspecify.annotations.Nullable;
+
+import dev.vitrine.ui.draw.DrawnElement;
+
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
@@ -20,8 +26,13 @@ sealed interface ColumnItem
     void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places);
 
     /// Says that a column is empty.
-    record Empty(String words) implements ColumnItem {
+    ///
+    /// @param button what a click asks for; null if the stage takes no clicks
+    record Empty(String words, @Nullable StageButton button) implements ColumnItem {
         private static final double HEIGHT = 48;
+
+        /// From the middle to each of the two lines of a button.
+        private static final double LINE = 9;
 
         @Override
         public double height() {
@@ -43,11 +54,25 @@ sealed interface ColumnItem
             String shown = drawing.fit(words, box.width() - 12, TextStyle.BODY);
             drawing.labelCentred(
                     box.centreX(),
-                    box.centreY(),
+                    box.centreY() - (button == null ? 0 : LINE),
                     shown,
                     TextStyle.BODY,
                     Tint.of(Ink.MUTED),
                     ground);
+            if (button != null) {
+                boolean produces = button instanceof StageButton.AddProducer;
+                String text = "+ " + say("Add one");
+                drawing.labelCentred(box.centreX(), box.centreY() + LINE, text, TextStyle.STRONG, Tint.of(Ink.ACCENT), ground);
+                drawing.add(
+                        new DrawnElement(
+                                        produces ? "first-producer" : "first-consumer",
+                                        DrawnElement.Role.BUTTON,
+                                        words,
+                                        "",
+                                        say(produces ? "New producer" : "New consumer"),
+                                        box)
+                                .with(button));
+            }
         }
     }
 }

@@ -51,10 +51,10 @@ final class CopyLines {
         this.hue = replication.content().hue(replication.partition().id());
     }
 
-    /// They need a lesson with one partition, and cards that lie one below the other.
+    /// They need a stage with one partition, and cards that lie one below the other.
     static boolean areDrawn(StageContent content, StageGeometry geometry) {
         Box first = geometry.cards().getFirst();
-        return content.options().isLesson()
+        return content.showsSigns()
                 && content.options().explains(Term.FOLLOWER)
                 && Replication.ofOnly(content).isPresent()
                 && first.width() >= CARD_WIDTH_MIN

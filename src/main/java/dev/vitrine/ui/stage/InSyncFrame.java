@@ -147,10 +147,10 @@ final class InSyncFrame {
         return StageGeometry.clamp(Math.floor(gap / 2) - 1, PADDING_MIN, PADDING_MAX);
     }
 
-    /// Whether a replica's row has a frame of its own. In lessons only.
+    /// Whether a replica's row has a frame of its own.
     static boolean isAroundRow(Replication replication, int node) {
         StageContent content = replication.content();
-        return content.options().isLesson()
+        return content.showsSigns()
                 && content.options().explains(Term.ISR)
                 && content.partitions().size() > 1
                 && replication.partition().replicas().size() > 1

@@ -47,7 +47,10 @@ record LogSigns(Replication replication, LogDrawing drawn, FreeRoom room) {
             new LostPlaces(signs).draw();
             new FramedRecords(signs).draw();
         }
-        new MarkLines(signs).draw();
+        // In several logs that grow the names would come and go. The legend explains the line.
+        if (!content.isExplored() || content.partitions().size() == 1) {
+            new MarkLines(signs).draw();
+        }
         signs.inSync();
     }
 

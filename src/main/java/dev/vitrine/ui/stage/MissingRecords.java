@@ -20,13 +20,13 @@ record MissingRecords(LogSigns signs) {
     private static final double RADIUS = 5;
     private static final double EDGE = 1.5;
 
-    /// How many records a lesson shows as missing. A follower that is in sync and can fetch lacks
+    /// How many records are shown as missing. A follower that is in sync and can fetch lacks
     /// records only for a moment, and has no sign.
     static long count(Replication replication, ReplicaView log) {
         StageOptions options = replication.content().options();
         PartitionView partition = replication.partition();
         boolean isShown =
-                options.isLesson()
+                replication.content().showsSigns()
                         && options.explains(Term.FOLLOWER)
                         && replication.followers().contains(log.node())
                         && (!partition.isr().contains(log.node())

@@ -56,12 +56,20 @@ record RowCardLayout(
             new RowCardLayout(28, 22, 16, 3, 250, true, ROWS_MIN, Air.USUAL);
     private static final RowCardLayout ROWS =
             new RowCardLayout(18, 16, 14, 5, CARD_WIDTH_MIN, false, ROWS_MIN, Air.USUAL);
+    private static final RowCardLayout NAMED =
+            new RowCardLayout(40, ExploredLevels.NAMES_PITCH_MIN, ExploredLevels.NAMES_PITCH_MIN, 3, ExploredLevels.NAMES_WIDTH_MIN, false, ROWS_MIN, Air.LOW);
     private static final double RECORDS_WIDTH_MIN = 320;
     private static final int ROOMY_ROWS_MAX = 2;
     static final double GAP_MAX = 56;
     private static final double SECOND_LINE = 20;
 
     static Cards of(ZoomLevel level, Box brokers, Load load) {
+        if (level == ZoomLevel.LANES && load.isExplored()) {
+            Cards named = NAMED.withAllRows(brokers, load);
+            return named.fitting() >= load.rows() && isWithin(brokers, named)
+                    ? named
+                    : LANES.cards(brokers, load);
+        }
         if (level == ZoomLevel.LANES) {
             Cards cards = LANES.cards(brokers, load);
             return load.grows() && cards.pitch() < PITCH_ROOMY
@@ -81,13 +89,17 @@ record RowCardLayout(
             Cards low = records(load, Air.LOW).cards(brokers, load);
             return isWithin(brokers, low) ? low : cards;
         }
-        Cards cards = ROWS.cards(brokers, load);
+        return ROWS.withAllRows(brokers, load);
+    }
+
+    private Cards withAllRows(Box brokers, Load load) {
+        Cards cards = cards(brokers, load);
         if (cards.fitting() >= load.rows() || !load.withFoot()) {
             return cards;
         }
         // On a low stage the line for internal topics is left out if all rows fit then.
         Cards low =
-                ROWS.cards(
+                cards(
                         brokers, new Load(load.brokers(), load.rows(), false, load.aroundCells()));
         return low.fitting() >= load.rows() ? low : cards;
     }

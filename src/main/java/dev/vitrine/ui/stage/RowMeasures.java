@@ -15,6 +15,7 @@ import dev.vitrine.ui.log.OffsetWindow;
 ///
 /// @param laneX where cells begin, from the card's left edge
 /// @param numberWidth room for a log end at the right; 0 for none
+/// @param wordsWidth the end of the lane that has no cells, for words on replication
 record RowMeasures(
         double padding,
         TextStyle label,
@@ -25,6 +26,7 @@ record RowMeasures(
         double chipHeight,
         double laneX,
         double numberWidth,
+        double wordsWidth,
         double cellPitch,
         double cellHeight) {
     private static final double PADDING = 15;
@@ -48,9 +50,19 @@ record RowMeasures(
     private static final int NAMED_PLACES = 9;
     private static final double NAMED_HEIGHT_SHARE = 0.76;
 
+    /// While the user explores, records get numbers of four digits.
+    private static final double EXPLORED_PITCH_MIN = 36;
+
+    private static final int EXPLORED_PLACES = 12;
+    private static final double EXPLORED_HEIGHT_MIN = 15;
+    private static final double WORDS_WIDTH = 124;
+
     /// Whether the cells at [ZoomLevel#LANES] have names. A step with references needs them also
     /// where the stage is too low for [ZoomLevel#RECORDS]. They have no offsets then.
     static boolean hasNames(StageContent content, StageGeometry geometry) {
+        if (content.isExplored()) {
+            return ExploredLevels.hasNames(content, geometry);
+        }
         return content.hasNeeds()
                 && geometry.level() == ZoomLevel.LANES
                 && geometry.pitch() >= ROOMY_PITCH
@@ -91,6 +103,7 @@ record RowMeasures(
                         geometry.pitch()
                                 * (geometry.pitch() >= RowCardLayout.PITCH_ROOMY ? 0.46 : 0.54));
         double laneX = chipX + chipWidth + gap;
+        double words = ExploredLevels.hasSigns(content, geometry) ? WORDS_WIDTH : 0;
         if (hasNames(content, geometry)) {
             double lane = cardWidth - laneX - padding - NUMBER_GAP - OffsetWindow.AIR;
             number = 0;
@@ -98,6 +111,10 @@ record RowMeasures(
                     StageGeometry.clamp(
                             Math.floor(lane / NAMED_PLACES), NAMED_PITCH_MIN, NAMED_PITCH_MAX);
             cellHeight = Math.round(Math.min(cellPitch, geometry.pitch() * NAMED_HEIGHT_SHARE));
+            if (content.isExplored()) {
+                cellPitch = StageGeometry.clamp(Math.floor((lane - words) / EXPLORED_PLACES), EXPLORED_PITCH_MIN, NAMED_PITCH_MAX);
+                cellHeight = StageGeometry.clamp(cellHeight, EXPLORED_HEIGHT_MIN, RecordMeasures.CELL_MAX);
+            }
         }
         return new RowMeasures(
                 padding,
@@ -109,6 +126,7 @@ record RowMeasures(
                 chipHeight,
                 laneX,
                 number,
+                words,
                 cellPitch,
                 cellHeight);
     }
@@ -133,7 +151,7 @@ record RowMeasures(
 
     /// How many squares a row has.
     int cells(double cardWidth) {
-        return (int) Math.max(1, (laneWidth(cardWidth) - OffsetWindow.AIR) / cellPitch);
+        return (int) Math.max(1, (laneWidth(cardWidth) - wordsWidth - OffsetWindow.AIR) / cellPitch);
     }
 
     /// The room that each offset has on a bar. A long bar stays a bar.

@@ -49,6 +49,8 @@ final class StageContent {
     private final List<Pipeline> pipelines;
     private ReaderRoom readerRoom = ReaderRoom.TIGHT;
     private boolean isStill = true;
+    private boolean isExplored;
+    private boolean hasRoomForSigns;
 
     /// With everything that the snapshot has.
     StageContent(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
@@ -182,6 +184,26 @@ final class StageContent {
     /// Only for [StageLayout], before it draws.
     void setStill(boolean isStill) {
         this.isStill = isStill;
+    }
+
+    /// Whether a user explores this stage in the window. A film and a lesson are not explored.
+    boolean isExplored() {
+        return isExplored;
+    }
+
+    /// Only for [StageLayout], before it draws.
+    void setExplored(boolean isExplored) {
+        this.isExplored = isExplored;
+    }
+
+    /// Whether the signs of replication are drawn: in lessons, and otherwise where they have room.
+    boolean showsSigns() {
+        return options.isLesson() || hasRoomForSigns;
+    }
+
+    /// Only for [StageLayout], before it draws.
+    void setRoomForSigns(boolean hasRoomForSigns) {
+        this.hasRoomForSigns = hasRoomForSigns;
     }
 
     StageOptions options() {

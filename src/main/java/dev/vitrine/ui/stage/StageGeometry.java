@@ -46,6 +46,13 @@ record StageGeometry(
 
     private static final double GROUPS = 198;
 
+    /// With more rows the cards of a stage that is explored may need to lie side by side. The side
+    /// columns and their gaps are narrow then.
+    private static final int ONE_COLUMN_ROWS_MAX = 6;
+
+    private static final double NARROW_AIR = 12;
+    private static final double NARROW_GAP = 56;
+
     /// Beside the cards of several brokers, for what goes from one to another.
     private static final double BESIDE_BROKERS = 150;
 
@@ -61,6 +68,7 @@ record StageGeometry(
     /// @param withFoot whether cards have a last row for internal topics
     /// @param aroundCells the height of a row without its cells at [ZoomLevel#RECORDS]
     /// @param optional what such a row takes in addition, where there is room
+    /// @param isExplored whether the cards are placed for [ExploredLevels]
     /// @param grows whether cells get larger where there is room
     /// @param controllers those in the [ControllerStrip] above all columns
     record Load(
@@ -68,6 +76,7 @@ record StageGeometry(
             boolean withFoot,
             double aroundCells,
             double optional,
+            boolean isExplored,
             Sides sides,
             boolean grows,
             int controllers) {
@@ -77,7 +86,7 @@ record StageGeometry(
                     Collections.nCopies(brokers, rows),
                     withFoot,
                     aroundCells,
-                    0,
+                    0, false,
                     Sides.BOTH,
                     false,
                     0);
@@ -146,6 +155,12 @@ record StageGeometry(
                 Math.round(
                         clamp(many ? width * 0.05 : width * 0.105 - 36, Math.max(36, gapMin), 150));
         double gapRight = Math.round(clamp(many ? width * 0.045 : width * 0.09 - 30, 34, 130));
+        if (load.isExplored() && load.rows() > ONE_COLUMN_ROWS_MAX) {
+            left = Math.min(left, WRITERS + NARROW_AIR);
+            right = Math.min(right, GROUPS + NARROW_AIR);
+            gapLeft = Math.min(gapLeft, Math.max(gapMin, NARROW_GAP));
+            gapRight = Math.min(gapRight, NARROW_GAP);
+        }
         if (!load.sides().hasLeft()) {
             left = 0;
             gapLeft = load.brokers() > 1 ? gapLeft : 0;

@@ -1,5 +1,9 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.ui.draw.DrawnElement;
+
+import java.util.function.Predicate;
+
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.ClusterCounts;
@@ -45,6 +49,7 @@ public final class StageLayout implements DrawingSource {
     private boolean isCompact;
     private @Nullable ZoomLevel chosen;
     private Runnable onZoom = () -> {};
+    private @Nullable Predicate<DrawnElement> onPress;
     private ZoomLevel shown = ZoomLevel.LANES;
     private @Nullable DrawingKey seen;
     private @Nullable DrawingKey glance;
@@ -92,6 +97,30 @@ public final class StageLayout implements DrawingSource {
     /// @param onZoom is called when [#level] or [#chosen] changed, even while the stage is drawn
     public void setOnZoom(Runnable onZoom) {
         this.onZoom = onZoom;
+    }
+
+    /// Lets the user explore this stage; see [ExploredLevels].
+    ///
+    /// @param onPress gets each element that is pressed, and says whether it has handled it
+    public void setOnPress(Predicate<DrawnElement> onPress) {
+        this.onPress = onPress;
+        forget();
+    }
+
+    private boolean isExplored() {
+        return onPress != null && !options.isLesson();
+    }
+
+    @Override
+    public boolean pressed(DrawnElement element) {
+        return onPress != null && onPress.test(element);
+    }
+
+    @Override
+    public boolean isButton(DrawnElement element) {
+        return element.action() != null
+                || element.value() instanceof StageButton
+                || (isExplored() && element.subject() != null);
     }
 
     /// Delays the picture of a lesson, so that each effect follows its cause.
@@ -245,6 +274,7 @@ public final class StageLayout implements DrawingSource {
         StageContent content =
                 new StageContent(input.snapshot(), input.nowMs(), options, needs, flow.ways());
         content.setStill(input.isStill());
+        content.setExplored(isExplored());
         if (content.brokers().isEmpty()) {
             motion.clear();
             rested = null;
@@ -255,7 +285,7 @@ public final class StageLayout implements DrawingSource {
             motion.clear();
             return new GroupsSideBySide(input, content, contents, measure).draw();
         }
-        if (chosen == null ? options.isLesson() : chosen == ZoomLevel.RECORDS) {
+        if (chosen == null ? options.isLesson() || isExplored() : chosen == ZoomLevel.RECORDS) {
             makeRoomForReaders(content, input);
         }
         StageGeometry.Load load = load(content);
@@ -264,6 +294,7 @@ public final class StageLayout implements DrawingSource {
                         ? nearest(input, content, load, measure)
                         : StageGeometry.of(chosen, input.width(), input.height(), load);
         geometry = withRoomForLanes(geometry, input, content, measure);
+        content.setRoomForSigns(ExploredLevels.hasSigns(content, geometry));
         if (geometry.level() != shown) {
             shown = geometry.level();
             onZoom.run();
@@ -329,18 +360,17 @@ public final class StageLayout implements DrawingSource {
         return !options.turn().isEmpty();
     }
 
-    /// The closest level at which everything fits; the matrix if it fits at none. Only lessons take
-    /// [ZoomLevel#RECORDS] by themselves: their logs are short. When the user explores, logs grow
-    /// out of it soon, and the level would change without a reason that he sees.
+    /// The closest level at which everything fits; the matrix if it fits at none. A film never takes
+    /// [ZoomLevel#RECORDS].
     private StageGeometry nearest(
             DrawingInput input,
             StageContent content,
             StageGeometry.Load load,
             TextMeasure measure) {
-        if (content.options().isLesson()) {
+        if (options.isLesson() || isExplored()) {
             StageGeometry records =
                     StageGeometry.of(ZoomLevel.RECORDS, input.width(), input.height(), load);
-            if (hasRoomForRecords(records, input.height(), content, measure)) {
+            if ((options.isLesson() || ExploredLevels.suitsRecords(content, records)) && hasRoomForRecords(records, input.height(), content, measure)) {
                 return records;
             }
         }
@@ -354,7 +384,8 @@ public final class StageLayout implements DrawingSource {
         StageGeometry rows = StageGeometry.of(ZoomLevel.ROWS, input.width(), input.height(), load);
         return hasRoom(rows, input.height(), load)
                 ? rows
-                : StageGeometry.of(ZoomLevel.MATRIX, input.width(), input.height(), load);
+                : ExploredLevels.scrolling(content, input.width(), input.height(), load)
+                        .orElseGet(() -> StageGeometry.of(ZoomLevel.MATRIX, input.width(), input.height(), load));
     }
 
     /// Whether a lesson's stage of this size shows the texts of the records.
@@ -373,8 +404,9 @@ public final class StageLayout implements DrawingSource {
                 content.hasInternal(),
                 RecordMeasures.around(content),
                 RecordMeasures.caption(content),
+                content.isExplored(),
                 grows ? sides(content) : StageGeometry.Sides.BOTH,
-                grows,
+                grows || content.isExplored(),
                 content.controllers().size());
     }
 

@@ -6,7 +6,8 @@
 /// 1. `StageContent`: what is on the stage, and in which order; `StepNeeds` and `LeftOut`: what
 ///    leaves it in a step of a lesson
 /// 2. `ZoomLevel`, `StageGeometry`: the detail, and where columns and cards are; `CardColumn`,
-///    `RowCardLayout` and `GlyphCardLayout` place the brokers' cards
+///    `RowCardLayout` and `GlyphCardLayout` place the brokers' cards; `ExploredLevels`: the detail
+///    while the user explores, with the `StageButton`s
 /// 3. `StageDrawing`: the layers of a drawing, from the wires up to the rings of a lesson
 /// 4. `BrokerCards`: a broker's card, with `CardHeader`, `NodeBadges`, `OverflowLine` and
 ///    `NodePills`. `CardWords` adds `AddressWords`, `TopicWords` and `WaitingChanges`.

@@ -32,7 +32,7 @@ final class WindowPreferencesTest {
         WindowPreferences preferences = WindowPreferences.in(file);
         preferences.size(1_200, 800);
         preferences.look(WindowPreferences.Look.LIGHT);
-        preferences.open("left", false);
+        preferences.open("left", true);
         preferences.level(ZoomLevel.ROWS);
         preferences.save();
 
@@ -40,8 +40,8 @@ final class WindowPreferencesTest {
         assertThat(replay.width()).isEqualTo(1_200);
         assertThat(replay.height()).isEqualTo(800);
         assertThat(replay.look()).isEqualTo(WindowPreferences.Look.LIGHT);
-        assertThat(replay.isOpen("left")).isFalse();
-        assertThat(replay.isOpen("right")).isTrue();
+        assertThat(replay.isOpen("left")).isTrue();
+        assertThat(replay.isOpen("right")).isFalse();
         assertThat(replay.level()).isEqualTo(ZoomLevel.ROWS);
     }
 

@@ -1,5 +1,11 @@
 package dev.vitrine.ui.model;
 
+import dev.vitrine.workload.ConsumerPlan;
+
+import dev.vitrine.workload.ProducerPlan;
+
+import java.util.Map;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -62,8 +68,43 @@ final class FormsTest {
         assertThat(new Forms.Producer("p", "orders", "all", -1, "", 0).rejection(healthy))
                 .isPresent();
         assertThat(new Forms.Producer("p", "orders", "2", 1, "", 0).rejection(healthy)).isPresent();
-        assertThat(new Forms.Producer("p", "orders", "1", 1, "", 0, "shop").rejection(healthy))
+        assertThat(new Forms.Producer("p", "orders", "1", 1, "", 0, "shop", Map.of()).rejection(healthy))
                 .contains("A producer with transactions needs acks=all.");
         assertThat(new Forms.Consumer("c", "", "orders").rejection(healthy)).isPresent();
+    }
+
+    @Test
+    void settingsOfAProducerReachItsPlanAndComeBackToTheForm() {
+        Map<String, String> settings = Map.of("linger.ms", "500", "enable.idempotence", "false");
+        Forms.Producer form = new Forms.Producer("p", "orders", "all", 1, "", 0, "", settings);
+        ProducerPlan before = ProducerPlan.of("p", "orders").with("batch.size", "1").with("retries", "3");
+
+        ProducerPlan plan = form.plan(before);
+
+        assertThat(plan.idempotent()).isFalse();
+        assertThat(plan.settings()).isEqualTo(Map.of("linger.ms", "500", "retries", "3"));
+        assertThat(Forms.Producer.of(plan)).isEqualTo(form);
+    }
+
+    @Test
+    void aConsumerKeepsItsSettingsWhenItsFormIsSubmittedUnchanged() {
+        ConsumerPlan plan =
+                ConsumerPlan.of("c", "kitchen", "orders")
+                        .with("group.instance.id", "ann")
+                        .with("auto.offset.reset", "latest");
+        Forms.Consumer form = Forms.Consumer.of(plan);
+
+        assertThat(form.rejection()).isEmpty();
+        assertThat(form.settings()).isEqualTo(plan.settings());
+        assertThat(form.plan(plan).settings()).containsAllEntriesOf(plan.settings());
+    }
+
+    @Test
+    void settingsThatCannotHoldAreRefused() {
+        assertThat(new Forms.Topic("t", 1, 1, 1, Map.of("retention.ms", "a day")).rejection(healthy))
+                .contains("retention.ms must be a whole number.");
+        Map<String, String> plain = Map.of("enable.idempotence", "false");
+        assertThat(new Forms.Producer("p", "orders", "all", 1, "", 0, "shop", plain).rejection())
+                .contains("A producer with transactions must be idempotent.");
     }
 }

@@ -70,6 +70,9 @@ public final class LogsView implements View {
     /// One of this many columns may show records that are not read yet.
     private static final int UNREAD_PART = 4;
 
+    /// How many records are shown before one that was chosen elsewhere.
+    private static final int RECORDS_BEFORE = 3;
+
     private static final Tint GROUND = Tint.of(Ink.STAGE);
 
     private final LogReadCache cache;
@@ -209,6 +212,14 @@ public final class LogsView implements View {
         view.reveal(offset);
         looks++;
         return true;
+    }
+
+    /// Shows a record, and chooses it as a click does.
+    public void choose(TopicPartition id, long offset) {
+        shown = id;
+        chosen = offset;
+        view.show(Math.max(0, offset - RECORDS_BEFORE));
+        looks++;
     }
 
     // ---- drawing -------------------------------------------------------------------------------

@@ -1,0 +1,60 @@
+package dev.vitrine.ui;
+
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.stage.StageButton;
+
+import javafx.geometry.Point2D;
+import javafx.geometry.Side;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.MenuItem;
+
+/// Opens what a click on the stage asks for: a form, a record, a list of clients, or the inspector.
+record StageClicks(DrawingView stage, TopBar bar, Panels panels, ViewTabs tabs) {
+    /// The clients that a menu lists.
+    private static final int LISTED_MAX = 30;
+
+    /// @return whether the click is handled; otherwise the stage selects the element
+    boolean press(DrawnElement element) {
+        if (element.value() instanceof StageButton button) {
+            switch (button) {
+                case StageButton.AddProducer _ -> bar.askForProducer();
+                case StageButton.AddConsumer _ -> bar.askForConsumer();
+                case StageButton.More more -> list(element.id(), more);
+            }
+            return true;
+        }
+        if (element.role() == DrawnElement.Role.RECORD
+                && element.subject() instanceof Subject.OfReplica replica
+                && element.value() instanceof SignMeaning meaning
+                && meaning.offsets() != null) {
+            tabs.openRecord(replica, meaning.offsets().from());
+            return true;
+        }
+        if (element.subject() != null) {
+            panels.inspect();
+        }
+        return false;
+    }
+
+    /// A client that is selected gets a card on the stage.
+    private void list(String id, StageButton.More more) {
+        ContextMenu menu = new ContextMenu();
+        for (StageButton.Hidden hidden : more.hidden().stream().limit(LISTED_MAX).toList()) {
+            MenuItem item = new MenuItem(hidden.name());
+            item.setMnemonicParsing(false);
+            item.setOnAction(event -> {
+                stage.selectionProperty().set(hidden.subject());
+                panels.inspect();
+            });
+            menu.getItems().add(item);
+        }
+        Point2D at = stage.centreOf(id);
+        if (at != null) {
+            // Only a menu that is shown at a side has the style of its owner.
+            menu.show(stage, Side.TOP, at.getX(), at.getY());
+        }
+    }
+}

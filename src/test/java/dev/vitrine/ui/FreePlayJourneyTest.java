@@ -1,0 +1,76 @@
+package dev.vitrine.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.model.Forms;
+
+import javafx.scene.input.KeyCode;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// A new user explores freely on a laptop, and opens the panels by clicks on things.
+@Tag("slow")
+final class FreePlayJourneyTest {
+    private static final double WIDTH = 1_366;
+    private static final double HEIGHT = 768;
+
+    @Test
+    void theStageFillsTheWindowUntilPanelsAreAskedFor() {
+        WindowPreferences preferences = WindowPreferences.none();
+        preferences.size(WIDTH, HEIGHT);
+        try (OpenWindow open = OpenWindow.asAtFirst(preferences)) {
+            DrawingView stage = open.window().stage();
+            assertThat(Fx.on(() -> stage.getWidth() * stage.getHeight()))
+                    .isGreaterThan(0.75 * WIDTH * HEIGHT);
+
+            open.session().create(new Forms.Topic("orders", 1, 3, 2));
+            Await.until("the line to a follower", () -> open.hasElement("copy-line-orders-0@" + follower(open)) && !stage.isMoving());
+            open.clickOn(stage, "first-producer");
+            open.click("#add-producer-more");
+            open.robot.clickOn("#add-producer-linger-ms").write("7");
+            open.submit("#add-producer");
+            assertThat(open.session().producer("checkout").orElseThrow().settings())
+                    .containsEntry("linger.ms", "7");
+            open.session().change(new Forms.Producer("checkout", "orders", "all", 0, "Ann", 0));
+            open.session().send("checkout", 1);
+
+            Await.until("a record with its name", () -> !cellOfAnn(stage).isEmpty());
+            open.clickOn(stage, Fx.on(() -> cellOfAnn(stage)));
+            Await.until("the logs", () -> open.has("#fold-bottom"));
+            assertThat(Fx.on(open.window().drawer().shownProperty()::get)).isEqualTo("microscope");
+            open.click("#fold-bottom");
+            open.click("#tab-groups");
+            Await.until("the groups", () -> open.has("#fold-bottom"));
+
+            assertThat(Fx.on(() -> open.has("#inspector"))).isFalse();
+            Await.until("the stage rests", () -> !stage.isMoving());
+            open.clickBroker(1);
+            Await.until("the inspector", () -> open.has("#inspector"));
+            open.robot.type(KeyCode.ESCAPE);
+            open.click(".v-table-link");
+            Await.until("the topic", () -> new Subject.OfTopic("orders").equals(open.window().model().selectionProperty().get()));
+
+            assertThat(Fx.on(() -> preferences.isOpen("bottom"))).isTrue();
+            assertThat(Fx.on(() -> preferences.isOpen("right"))).isFalse();
+        }
+    }
+
+    private static int follower(OpenWindow open) {
+        var partition = open.window().shown().partition("orders", 0);
+        return partition != null && partition.leader() == 1 ? 2 : 1;
+    }
+
+    /// Its id; empty while there is none.
+    private static String cellOfAnn(DrawingView stage) {
+        return stage.drawing().elements().stream()
+                .filter(element -> element.id().startsWith("cell-") && element.text().equals("Ann"))
+                .map(DrawnElement::id)
+                .findFirst()
+                .orElse("");
+    }
+}
