@@ -1,7 +1,5 @@
 package dev.vitrine.ui;
 
-import java.util.stream.Stream;
-
 import static dev.vitrine.text.Texts.english;
 
 import dev.vitrine.ui.common.Appearance;
@@ -31,10 +29,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The layout with all panels: the stage with its zoom, metrics above, the lesson on the left, the
-/// inspector on the right, and the time bar and tabs below. The panels are closed at first.
-/// The preferences store those that the user opens, the open tab and the zoom.
+/// inspector on the right, and the time bar and tabs below. The panels are closed at first. The
+/// preferences store those that the user opens, the open tab and the zoom.
 final class Panels {
     private static final double STAGE_WIDTH_MIN = 360;
     private static final double STAGE_HEIGHT_MIN = 260;

@@ -1,9 +1,8 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.event.TopicPartition;
-
 import static dev.vitrine.text.Texts.english;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.export.TextExport;

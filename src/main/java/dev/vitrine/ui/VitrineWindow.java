@@ -110,7 +110,8 @@ public final class VitrineWindow implements AutoCloseable {
         tabs = new ViewTabs(view, current, exports);
 
         // The run, and what acts on it.
-        LessonFocus focus = new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
+        LessonFocus focus =
+                new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
         sessions =
                 new Sessions(options, view, lesson, bar, notifications, commands, current, focus);
         overlays = new Overlays(sessions::playFreely, popovers);

@@ -5,6 +5,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.gallery.CannedRecords;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
 import dev.vitrine.ui.model.LessonModel;
@@ -31,6 +32,7 @@ final class CannedWindow {
                         StartOptions.ofFreePlay(0),
                         preferences,
                         new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH));
+        window.setContents(new CannedRecords());
         teach(window);
         settle(window);
         if (projector) {

@@ -29,7 +29,11 @@ final class FreePlayJourneyTest {
                     .isGreaterThan(0.75 * WIDTH * HEIGHT);
 
             open.session().create(new Forms.Topic("orders", 1, 3, 2));
-            Await.until("the line to a follower", () -> open.hasElement("copy-line-orders-0@" + follower(open)) && !stage.isMoving());
+            Await.until(
+                    "the line to a follower",
+                    () ->
+                            open.hasElement("copy-line-orders-0@" + follower(open))
+                                    && !stage.isMoving());
             open.clickOn(stage, "first-producer");
             open.click("#add-producer-more");
             open.robot.clickOn("#add-producer-linger-ms").write("7");
@@ -53,7 +57,11 @@ final class FreePlayJourneyTest {
             Await.until("the inspector", () -> open.has("#inspector"));
             open.robot.type(KeyCode.ESCAPE);
             open.click(".v-table-link");
-            Await.until("the topic", () -> new Subject.OfTopic("orders").equals(open.window().model().selectionProperty().get()));
+            Await.until(
+                    "the topic",
+                    () ->
+                            new Subject.OfTopic("orders")
+                                    .equals(open.window().model().selectionProperty().get()));
 
             assertThat(Fx.on(() -> preferences.isOpen("bottom"))).isTrue();
             assertThat(Fx.on(() -> preferences.isOpen("right"))).isFalse();

@@ -7,10 +7,12 @@ import dev.vitrine.ui.gallery.Exhibits;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.Platform;
+import javafx.geometry.Side;
 import javafx.scene.image.Image;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /// Makes the pictures of `src/docs/WINDOW.md` from stored runs and exhibits, without a cluster.
@@ -37,6 +39,7 @@ final class ManualPictures {
 
     public static void main(String[] args) throws IOException {
         write("lesson", KeyMomentsTest.picture("kill-the-leader"));
+        write("explore", Fx.on(ManualPictures::withClosedPanels));
         write("panels", WindowGoldenTest.picture(1_440, 900, 100, false, Look.LIGHT));
         write("time-bar", TimeBarGoldenTest.picture(Look.LIGHT));
         for (Map.Entry<String, String> each : EXHIBITS.entrySet()) {
@@ -45,6 +48,17 @@ final class ManualPictures {
         }
         Platform.exit();
         System.exit(0);
+    }
+
+    static Image withClosedPanels() {
+        try (WindowParts window = CannedWindow.of(1_366, 768, 100, false, Look.LIGHT)) {
+            List.of(Side.LEFT, Side.RIGHT, Side.BOTTOM).forEach(window.panels()::toggle);
+            window.panels().toggleMetrics();
+            window.model().selectionProperty().set(null);
+            CannedWindow.settle(window);
+            CannedWindow.show(window);
+            return window.scene().snapshot(null);
+        }
     }
 
     private static void write(String name, Image picture) throws IOException {

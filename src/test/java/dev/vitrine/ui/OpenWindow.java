@@ -148,7 +148,8 @@ final class OpenWindow implements AutoCloseable {
     static OpenWindow asAtFirst(WindowPreferences preferences) {
         LessonLibrary lessons = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         StartOptions opening = StartOptions.ofFreePlay(0);
-        return of(() -> new WindowParts(new VitrineWindow(opening, preferences, lessons))).withBrokers();
+        return of(() -> new WindowParts(new VitrineWindow(opening, preferences, lessons)))
+                .withBrokers();
     }
 
     private static OpenWindow of(Supplier<WindowParts> create) {

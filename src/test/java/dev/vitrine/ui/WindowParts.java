@@ -1,7 +1,5 @@
 package dev.vitrine.ui;
 
-import java.util.List;
-
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -20,11 +18,14 @@ import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.TimeTravel;
+import dev.vitrine.ui.stage.RecordContents;
 
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// A window, and the way of tests to its parts. On the JavaFX thread.
 final class WindowParts implements AutoCloseable {
@@ -57,6 +58,11 @@ final class WindowParts implements AutoCloseable {
     /// @param nowMs the engine's time
     void show(Snapshot snapshot, long nowMs) {
         window.view.show(snapshot, nowMs);
+    }
+
+    /// Gives the stage the records of a canned moment.
+    void setContents(RecordContents contents) {
+        window.view.layout().setContents(contents);
     }
 
     void toggleProjector() {

@@ -39,7 +39,12 @@ public final class Forms {
     /// A topic to create.
     ///
     /// @param settings values for [FormSetting#OF_TOPIC]
-    public record Topic(String name, int partitions, int replicas, int minInSync, Map<String, String> settings) {
+    public record Topic(
+            String name,
+            int partitions,
+            int replicas,
+            int minInSync,
+            Map<String, String> settings) {
         public Topic(String name, int partitions, int replicas, int minInSync) {
             this(name, partitions, replicas, minInSync, Map.of());
         }
@@ -105,7 +110,15 @@ public final class Forms {
                 int recordsPerSecond,
                 String keys,
                 int recordBytes) {
-            this(name, topic, acks, recordsPerSecond, keys, recordBytes, "", Map.of(FormSetting.BATCH_SIZE, BATCH_BYTES));
+            this(
+                    name,
+                    topic,
+                    acks,
+                    recordsPerSecond,
+                    keys,
+                    recordBytes,
+                    "",
+                    Map.of(FormSetting.BATCH_SIZE, BATCH_BYTES));
         }
 
         public static Producer suggested(Snapshot snapshot) {
@@ -119,7 +132,8 @@ public final class Forms {
         }
 
         public static Producer of(ProducerPlan plan) {
-            Map<String, String> settings = FormSetting.among(FormSetting.OF_PRODUCER, plan.settings());
+            Map<String, String> settings =
+                    FormSetting.among(FormSetting.OF_PRODUCER, plan.settings());
             if (!plan.idempotent() && plan.acks().equals("all")) {
                 settings.put(FormSetting.IDEMPOTENCE, "false");
             }
@@ -130,7 +144,8 @@ public final class Forms {
                     (int) plan.recordsPerSecond(),
                     String.join(", ", plan.keys()),
                     plan.recordBytes(),
-                    plan.transactionalId(), settings);
+                    plan.transactionalId(),
+                    settings);
         }
 
         /// The error for a new producer, if any.
@@ -226,7 +241,8 @@ public final class Forms {
             String assignor,
             String isolation,
             String commit,
-            int processingMs, Map<String, String> settings) {
+            int processingMs,
+            Map<String, String> settings) {
         public Consumer(String name, String group, String topic) {
             this(
                     name,
@@ -236,7 +252,8 @@ public final class Forms {
                     DEFAULT,
                     ISOLATIONS.getFirst(),
                     ConsumerPlan.Commit.AUTO.text(),
-                    0, Map.of());
+                    0,
+                    Map.of());
         }
 
         public static Consumer suggested(Snapshot snapshot) {
@@ -256,7 +273,8 @@ public final class Forms {
                     Assignors.of(plan),
                     settings.getOrDefault(ISOLATION, ISOLATIONS.getFirst()),
                     plan.commit().text(),
-                    (int) plan.processingMs(), FormSetting.among(FormSetting.OF_CONSUMER, settings));
+                    (int) plan.processingMs(),
+                    FormSetting.among(FormSetting.OF_CONSUMER, settings));
         }
 
         public static List<String> commits() {

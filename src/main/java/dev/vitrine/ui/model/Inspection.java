@@ -1,9 +1,8 @@
 package dev.vitrine.ui.model;
 
-import dev.vitrine.projection.snapshot.Subject;
-
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
@@ -66,10 +65,16 @@ public record Inspection(
     /// @param rows one cell per column, at most [#ROWS_MAX] rows
     /// @param more the number of hidden rows
     /// @param subjects what a click on the first cell of each row selects; empty for nothing
-    public record Table(String heading, List<String> columns, List<List<String>> rows, int more, List<Subject> subjects) {
+    public record Table(
+            String heading,
+            List<String> columns,
+            List<List<String>> rows,
+            int more,
+            List<Subject> subjects) {
         public static Table of(String heading, List<String> columns, List<List<String>> rows) {
             int shown = Math.min(rows.size(), ROWS_MAX);
-            return new Table(heading, columns, rows.subList(0, shown), rows.size() - shown, List.of());
+            return new Table(
+                    heading, columns, rows.subList(0, shown), rows.size() - shown, List.of());
         }
 
         Table about(List<? extends Subject> all) {

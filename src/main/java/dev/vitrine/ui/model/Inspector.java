@@ -361,12 +361,13 @@ record Inspector(
                         ? List.of()
                         : List.of(
                                 Table.of(
-                                        say("topics"),
-                                        List.of(
-                                                say("topic"),
-                                                "#" + say("partitions"),
-                                                "#" + say("min in-sync")),
-                                        rows).about(subjects));
+                                                say("topics"),
+                                                List.of(
+                                                        say("topic"),
+                                                        "#" + say("partitions"),
+                                                        "#" + say("min in-sync")),
+                                                rows)
+                                        .about(subjects));
         return new Inspection(say("cluster"), say("The cluster"), details, null, tables);
     }
 

@@ -1,13 +1,8 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.ui.model.FormSetting;
-
-import javafx.scene.layout.StackPane;
-
-import java.util.Map;
-
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.animation.PauseTransition;
@@ -20,11 +15,13 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -12,8 +12,8 @@ import javafx.scene.layout.VBox;
 
 import java.util.Locale;
 
-/// A panel at a side of the window that can be hidden. Then only a narrow strip is left.
-/// The panel at the bottom stays, and makes itself low.
+/// A panel at a side of the window that can be hidden. Then only a narrow strip is left. The panel
+/// at the bottom stays, and makes itself low.
 public final class CollapsiblePane extends StackPane {
     /// Aligns the button with a panel's heading, and with the drawer's tabs.
     private static final Insets BESIDE_HEADING = new Insets(14, 8, 0, 0);

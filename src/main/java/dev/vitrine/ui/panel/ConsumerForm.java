@@ -1,9 +1,8 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.ui.model.FormSetting;
-
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.workload.ConsumerPlan;
@@ -59,6 +58,7 @@ final class ConsumerForm extends AddForm {
                 assignor.chosen(),
                 isolation.chosen(),
                 commit.chosen(),
-                processing.getValue(), settings.entered());
+                processing.getValue(),
+                settings.entered());
     }
 }

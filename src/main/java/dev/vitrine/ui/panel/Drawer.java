@@ -128,7 +128,8 @@ public final class Drawer extends BorderPane {
                     tabRow.pseudoClassStateChanged(CLOSE, close);
                     head.fit();
                 });
-        setOnMouseMoved(event -> setCursor(!isFolded && event.getY() < EDGE ? Cursor.V_RESIZE : null));
+        setOnMouseMoved(
+                event -> setCursor(!isFolded && event.getY() < EDGE ? Cursor.V_RESIZE : null));
         setOnMouseDragged(event -> {
             if (Cursor.V_RESIZE.equals(getCursor())) {
                 height(getHeight() - event.getY());
@@ -263,7 +264,10 @@ public final class Drawer extends BorderPane {
         double suitable = isStory ? HEIGHT : Math.max(HEIGHT, room * VIEW_SHARE);
         double wanted = chosen > 0 ? chosen : Math.round(suitable);
         double most = room > 0 ? room - STAGE_MIN : wanted;
-        double height = isFolded ? USE_COMPUTED_SIZE : Math.clamp(wanted, HEIGHT_MIN, Math.max(HEIGHT_MIN, most));
+        double height =
+                isFolded
+                        ? USE_COMPUTED_SIZE
+                        : Math.clamp(wanted, HEIGHT_MIN, Math.max(HEIGHT_MIN, most));
         setMinHeight(height);
         setPrefHeight(height);
         setMaxHeight(height);

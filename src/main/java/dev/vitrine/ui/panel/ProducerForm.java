@@ -1,9 +1,8 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.ui.model.FormSetting;
-
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.workload.ProducerPlan;
@@ -56,6 +55,7 @@ final class ProducerForm extends AddForm {
                 rate.getValue(),
                 keys.getText(),
                 bytes.getValue(),
-                transactionalId.getText().strip(), settings.entered());
+                transactionalId.getText().strip(),
+                settings.entered());
     }
 }

@@ -1,21 +1,16 @@
 package dev.vitrine.ui.panel;
 
-import javafx.scene.input.KeyCode;
-
-import javafx.scene.AccessibleRole;
-
-import java.util.function.Consumer;
-
-import dev.vitrine.projection.snapshot.Subject;
-
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.Inspection.Table;
 
 import javafx.geometry.HPos;
 import javafx.geometry.VPos;
+import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
@@ -23,6 +18,7 @@ import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A small table of texts. Cells are reused to avoid flicker.
 final class TableGrid extends VBox {

@@ -1,9 +1,8 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.ui.model.FormSetting;
-
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Fxml;
 
@@ -37,6 +36,7 @@ final class TopicForm extends AddForm {
                 name.getText().strip(),
                 partitions.getValue(),
                 replicas.getValue(),
-                inSync.getValue(), settings.entered());
+                inSync.getValue(),
+                settings.entered());
     }
 }

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.run;
 
-import java.util.TreeMap;
-
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
@@ -37,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -243,11 +242,18 @@ public final class Session implements AutoCloseable {
         settings.put("min.insync.replicas", Integer.toString(topic.minInSync()));
         perform(
                 new Action.CreateTopic(
-                        new TopicPlan(topic.name(), topic.partitions(), topic.replicas(), List.of(), settings)));
+                        new TopicPlan(
+                                topic.name(),
+                                topic.partitions(),
+                                topic.replicas(),
+                                List.of(),
+                                settings)));
     }
 
     public void start(Forms.Producer wanted) {
-        perform(new Action.StartProducer(wanted.plan(ProducerPlan.of(wanted.name(), wanted.topic()))));
+        perform(
+                new Action.StartProducer(
+                        wanted.plan(ProducerPlan.of(wanted.name(), wanted.topic()))));
     }
 
     /// Restarts a producer with other settings.

@@ -1,9 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.ui.draw.DrawnElement;
-
-import java.util.stream.Stream;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
@@ -11,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
@@ -22,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Lays out and draws the clients: producers at the left of the brokers, and consumers at the right
 /// in the frames of their groups. A column that is too low first shows less [ClientDetail], and
@@ -194,7 +192,8 @@ final class ClientColumns {
         items.addAll(ClientOutline.of(content, summary.controls(), produces));
         if (items.isEmpty() && options.showsInternals()) {
             String words = say(produces ? "no producer yet" : "no consumer yet");
-            StageButton add = produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
+            StageButton add =
+                    produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
             items.add(new ColumnItem.Empty(words, content.isExplored() ? add : null));
         }
     }
@@ -221,10 +220,15 @@ final class ClientColumns {
             double end = drawing.label(column.x(), y, more, TextStyle.SMALL, ink, ground);
             if (content.isExplored()) {
                 List<StageButton.Hidden> hidden =
-                        items.stream().filter(item -> !shown.contains(item)).flatMap(ClientColumns::named).toList();
+                        items.stream()
+                                .filter(item -> !shown.contains(item))
+                                .flatMap(ClientColumns::named)
+                                .toList();
                 Box box = new Box(column.x(), y - 8, end - column.x(), 16);
                 String tip = say("Choose one of those that have no room");
-                drawing.add(new DrawnElement(moreId, DrawnElement.Role.BUTTON, more, "", tip, box).with(new StageButton.More(hidden)));
+                drawing.add(
+                        new DrawnElement(moreId, DrawnElement.Role.BUTTON, more, "", tip, box)
+                                .with(new StageButton.More(hidden)));
             }
         }
     }
@@ -239,7 +243,7 @@ final class ClientColumns {
                 String name = frame.head().name();
                 yield Stream.of(new StageButton.Hidden(name, new Subject.OfGroup(name)));
             }
-            case ClientOutline _, ColumnItem.Empty _ -> Stream.empty();
+            case ClientOutline _, ReplicaList _, ColumnItem.Empty _ -> Stream.empty();
         };
     }
 

@@ -1,17 +1,16 @@
 package dev.vitrine.ui.stage;
 
-import org.jspecify.annotations.Nullable;
-
-import dev.vitrine.ui.draw.DrawnElement;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
 
 /// What has a place of its own in a column of clients.
 sealed interface ColumnItem
@@ -62,7 +61,13 @@ sealed interface ColumnItem
             if (button != null) {
                 boolean produces = button instanceof StageButton.AddProducer;
                 String text = "+ " + say("Add one");
-                drawing.labelCentred(box.centreX(), box.centreY() + LINE, text, TextStyle.STRONG, Tint.of(Ink.ACCENT), ground);
+                drawing.labelCentred(
+                        box.centreX(),
+                        box.centreY() + LINE,
+                        text,
+                        TextStyle.STRONG,
+                        Tint.of(Ink.ACCENT),
+                        ground);
                 drawing.add(
                         new DrawnElement(
                                         produces ? "first-producer" : "first-consumer",

@@ -57,7 +57,15 @@ record RowCardLayout(
     private static final RowCardLayout ROWS =
             new RowCardLayout(18, 16, 14, 5, CARD_WIDTH_MIN, false, ROWS_MIN, Air.USUAL);
     private static final RowCardLayout NAMED =
-            new RowCardLayout(40, ExploredLevels.NAMES_PITCH_MIN, ExploredLevels.NAMES_PITCH_MIN, 3, ExploredLevels.NAMES_WIDTH_MIN, false, ROWS_MIN, Air.LOW);
+            new RowCardLayout(
+                    40,
+                    ExploredLevels.NAMES_PITCH_MIN,
+                    ExploredLevels.NAMES_PITCH_MIN,
+                    3,
+                    ExploredLevels.NAMES_WIDTH_MIN,
+                    false,
+                    ROWS_MIN,
+                    Air.LOW);
     private static final double RECORDS_WIDTH_MIN = 320;
     private static final int ROOMY_ROWS_MAX = 2;
     static final double GAP_MAX = 56;
@@ -99,8 +107,7 @@ record RowCardLayout(
         }
         // On a low stage the line for internal topics is left out if all rows fit then.
         Cards low =
-                cards(
-                        brokers, new Load(load.brokers(), load.rows(), false, load.aroundCells()));
+                cards(brokers, new Load(load.brokers(), load.rows(), false, load.aroundCells()));
         return low.fitting() >= load.rows() ? low : cards;
     }
 

@@ -112,8 +112,14 @@ record RowMeasures(
                             Math.floor(lane / NAMED_PLACES), NAMED_PITCH_MIN, NAMED_PITCH_MAX);
             cellHeight = Math.round(Math.min(cellPitch, geometry.pitch() * NAMED_HEIGHT_SHARE));
             if (content.isExplored()) {
-                cellPitch = StageGeometry.clamp(Math.floor((lane - words) / EXPLORED_PLACES), EXPLORED_PITCH_MIN, NAMED_PITCH_MAX);
-                cellHeight = StageGeometry.clamp(cellHeight, EXPLORED_HEIGHT_MIN, RecordMeasures.CELL_MAX);
+                cellPitch =
+                        StageGeometry.clamp(
+                                Math.floor((lane - words) / EXPLORED_PLACES),
+                                EXPLORED_PITCH_MIN,
+                                NAMED_PITCH_MAX);
+                cellHeight =
+                        StageGeometry.clamp(
+                                cellHeight, EXPLORED_HEIGHT_MIN, RecordMeasures.CELL_MAX);
             }
         }
         return new RowMeasures(
@@ -151,7 +157,8 @@ record RowMeasures(
 
     /// How many squares a row has.
     int cells(double cardWidth) {
-        return (int) Math.max(1, (laneWidth(cardWidth) - wordsWidth - OffsetWindow.AIR) / cellPitch);
+        return (int)
+                Math.max(1, (laneWidth(cardWidth) - wordsWidth - OffsetWindow.AIR) / cellPitch);
     }
 
     /// The room that each offset has on a bar. A long bar stays a bar.

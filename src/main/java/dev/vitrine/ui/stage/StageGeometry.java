@@ -86,7 +86,8 @@ record StageGeometry(
                     Collections.nCopies(brokers, rows),
                     withFoot,
                     aroundCells,
-                    0, false,
+                    0,
+                    false,
                     Sides.BOTH,
                     false,
                     0);

@@ -1,9 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.ui.draw.DrawnElement;
-
-import java.util.function.Predicate;
-
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.ClusterCounts;
@@ -12,6 +8,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
+import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
@@ -21,6 +18,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Draws the stage at the closest [ZoomLevel] at which all partitions fit, or at the one that the
 /// user chose.
@@ -360,8 +358,8 @@ public final class StageLayout implements DrawingSource {
         return !options.turn().isEmpty();
     }
 
-    /// The closest level at which everything fits; the matrix if it fits at none. A film never takes
-    /// [ZoomLevel#RECORDS].
+    /// The closest level at which everything fits; the matrix if it fits at none. A film never
+    /// takes [ZoomLevel#RECORDS].
     private StageGeometry nearest(
             DrawingInput input,
             StageContent content,
@@ -370,7 +368,8 @@ public final class StageLayout implements DrawingSource {
         if (options.isLesson() || isExplored()) {
             StageGeometry records =
                     StageGeometry.of(ZoomLevel.RECORDS, input.width(), input.height(), load);
-            if ((options.isLesson() || ExploredLevels.suitsRecords(content, records)) && hasRoomForRecords(records, input.height(), content, measure)) {
+            if ((options.isLesson() || ExploredLevels.suitsRecords(content, records))
+                    && hasRoomForRecords(records, input.height(), content, measure)) {
                 return records;
             }
         }
@@ -385,7 +384,9 @@ public final class StageLayout implements DrawingSource {
         return hasRoom(rows, input.height(), load)
                 ? rows
                 : ExploredLevels.scrolling(content, input.width(), input.height(), load)
-                        .orElseGet(() -> StageGeometry.of(ZoomLevel.MATRIX, input.width(), input.height(), load));
+                        .orElseGet(() ->
+                                StageGeometry.of(
+                                        ZoomLevel.MATRIX, input.width(), input.height(), load));
     }
 
     /// Whether a lesson's stage of this size shows the texts of the records.

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// The orders of a shop in all logs. Partition 0 has the orders 1, 2, 3 and so on.
-final class CannedRecords implements RecordContents.Fixed {
+public final class CannedRecords implements RecordContents.Fixed {
     private static final List<String> ORDERS =
             List.of(
                     "Ann: 2 pizzas",

@@ -1,18 +1,15 @@
 package dev.vitrine.ui.model;
 
-import dev.vitrine.workload.ConsumerPlan;
-
-import dev.vitrine.workload.ProducerPlan;
-
-import java.util.Map;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.ProducerPlan;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 
 /// What is suggested does; what does not is refused in a sentence.
 final class FormsTest {
@@ -68,7 +65,9 @@ final class FormsTest {
         assertThat(new Forms.Producer("p", "orders", "all", -1, "", 0).rejection(healthy))
                 .isPresent();
         assertThat(new Forms.Producer("p", "orders", "2", 1, "", 0).rejection(healthy)).isPresent();
-        assertThat(new Forms.Producer("p", "orders", "1", 1, "", 0, "shop", Map.of()).rejection(healthy))
+        assertThat(
+                        new Forms.Producer("p", "orders", "1", 1, "", 0, "shop", Map.of())
+                                .rejection(healthy))
                 .contains("A producer with transactions needs acks=all.");
         assertThat(new Forms.Consumer("c", "", "orders").rejection(healthy)).isPresent();
     }
@@ -77,7 +76,8 @@ final class FormsTest {
     void settingsOfAProducerReachItsPlanAndComeBackToTheForm() {
         Map<String, String> settings = Map.of("linger.ms", "500", "enable.idempotence", "false");
         Forms.Producer form = new Forms.Producer("p", "orders", "all", 1, "", 0, "", settings);
-        ProducerPlan before = ProducerPlan.of("p", "orders").with("batch.size", "1").with("retries", "3");
+        ProducerPlan before =
+                ProducerPlan.of("p", "orders").with("batch.size", "1").with("retries", "3");
 
         ProducerPlan plan = form.plan(before);
 
@@ -101,7 +101,9 @@ final class FormsTest {
 
     @Test
     void settingsThatCannotHoldAreRefused() {
-        assertThat(new Forms.Topic("t", 1, 1, 1, Map.of("retention.ms", "a day")).rejection(healthy))
+        assertThat(
+                        new Forms.Topic("t", 1, 1, 1, Map.of("retention.ms", "a day"))
+                                .rejection(healthy))
                 .contains("retention.ms must be a whole number.");
         Map<String, String> plain = Map.of("enable.idempotence", "false");
         assertThat(new Forms.Producer("p", "orders", "all", 1, "", 0, "shop", plain).rejection())
