@@ -10,6 +10,7 @@ import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
@@ -19,6 +20,7 @@ import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
 import dev.vitrine.workload.Workload;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +36,7 @@ import java.util.concurrent.Future;
 public final class PictureRecorder implements Audience {
     private static final int EVENTS_MAX = 65_536;
     private static final int AT_A_TIME = 4;
+    private static final Duration REPORT_WAIT_MAX = Duration.ofSeconds(10);
 
     private final Workload workload;
     private final Subscription events;
@@ -103,6 +106,7 @@ public final class PictureRecorder implements Audience {
                     });
             PictureRecorder recorder =
                     new PictureRecorder(player.run().workload(), events, recording);
+            player.setHurrying(true);
             player.play(recorder);
             if (!recorder.broken.isEmpty() || events.isLost()) {
                 throw new IllegalStateException(lesson.id() + ": " + recorder.broken);
@@ -114,16 +118,23 @@ public final class PictureRecorder implements Audience {
     /// Waits until the clients have reported what they did.
     @Override
     public void onStepDone(String number, Step step, Snapshot snapshot) {
+        long endNanos = System.nanoTime() + REPORT_WAIT_MAX.toNanos();
         do {
+            if (System.nanoTime() > endNanos) {
+                throw new IllegalStateException("a client does not report what it did");
+            }
             events.drain(recording::add);
         } while (!recording.at(recording.size()).clients().stream().allMatch(this::hasReported));
     }
 
     private boolean hasReported(ClientView client) {
         Produced produced = client.produced();
-        return produced == null
-                || produced.acknowledged()
-                        == workload.ledger().produced(client.name()).acknowledged();
+        Consumed consumed = client.consumed();
+        long read = client.isHere() ? workload.ledger().consumed(client.name()).records() : 0;
+        // The ledger does not count what is written to a dead-letter topic.
+        long stored = workload.ledger().produced(client.name()).acknowledged();
+        return (produced == null || produced.acknowledged() >= stored)
+                && (read == 0 || (consumed != null && consumed.consumed() > 0));
     }
 
     @Override

@@ -111,9 +111,7 @@ final class WelcomeJourneyTest {
             open.robot.clickOn("#language-de");
             Await.until(
                     "the first screen in German",
-                    () ->
-                            ScreenTexts.visible(open.window().layout().view()).stream()
-                                    .anyMatch(each -> each.contains("Küche")));
+                    () -> open.window().lesson().narrationProperty().get().contains("Küche"));
             assertThat(Fx.on(() -> text(open, "#language"))).isEqualTo("Deutsch");
             open.click("#to-lessons");
             open.click("#course-explore");

@@ -3,12 +3,14 @@ package dev.vitrine.ui.glossary;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.Glossary.Mention;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.ReferenceModel;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
@@ -35,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -154,12 +157,17 @@ public final class GlossaryPanel extends VBox {
     /// @param linked the terms that stay text, because something beside it links them; gets those
     ///   of this text
     public LinkedText text(String words, String style, String id, Set<Term> linked) {
+        return text(words, style, id, linked, model.references());
+    }
+
+    private LinkedText text(
+            String words, String style, String id, Set<Term> linked, ReferenceModel references) {
         List<Mention> mentions =
                 glossary().mentions(words).stream()
                         .filter(mention -> linked.add(mention.term()))
                         .toList();
         LinkedText text = new LinkedText(words, style, id, mentions, this::show, this::enter);
-        text.mark(model.references());
+        text.mark(references);
         return text;
     }
 
@@ -216,13 +224,20 @@ public final class GlossaryPanel extends VBox {
         Button name = row(term, null);
         name.getStyleClass().add(Styles.STRONG);
         name.setAccessibleText(name.getText() + ": " + meaning);
-        VBox entry =
-                new VBox(
-                        GAP,
-                        name,
-                        text(meaning, Styles.MUTED, "meaning", EnumSet.of(term)),
-                        new PictureView(TermPicture.of(term), stages, theme, resolution));
-
+        ReferenceModel references = new ReferenceModel();
+        List<Reference> phrases = phrases(term, meaning);
+        references.allProperty().set(phrases);
+        PictureView picture =
+                new PictureView(
+                        TermPicture.of(term),
+                        stages,
+                        theme,
+                        resolution,
+                        ink ->
+                                phrases.forEach(
+                                        each -> references.inksProperty().set(Map.of(each, ink))));
+        LinkedText text = text(meaning, Styles.MUTED, "meaning", EnumSet.of(term), references);
+        VBox entry = new VBox(GAP, name, text, picture);
         entry.setId("entry");
         entry.getStyleClass().add("v-entry");
         Catalogue all = catalogue.getValue();
@@ -231,6 +246,23 @@ public final class GlossaryPanel extends VBox {
             lessons(entry, english("Used in"), all.using(term.word()));
         }
         return entry;
+    }
+
+    /// The term in its own meaning, if that has it. It gets the colour of the ring in the picture.
+    private List<Reference> phrases(Term term, String meaning) {
+        return glossary().mentions(meaning).stream()
+                .filter(mention -> mention.term() == term)
+                .map(at ->
+                        new Reference(
+                                meaning.substring(0, at.from()),
+                                meaning.substring(at.from(), at.to()),
+                                meaning.substring(at.to()),
+                                true,
+                                "",
+                                null,
+                                List.of(),
+                                null))
+                .toList();
     }
 
     private void lessons(VBox entry, String heading, List<Entry> lessons) {

@@ -1,10 +1,11 @@
 package dev.vitrine.ui.glossary;
 
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
 import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.Orientation;
@@ -12,69 +13,86 @@ import javafx.scene.layout.Region;
 import javafx.scene.shape.Rectangle;
 import javafx.scene.transform.Scale;
 
-import java.util.List;
+import java.util.function.Consumer;
 
-/// Draws a part of the stage of a recorded cluster. If it is wider than the panel, it ends at the
-/// right.
+/// Draws a part of the stage of a recorded cluster, with a ring around what the term means. If the
+/// part is wider than the panel, it is cut beside the ring.
 final class PictureView extends Region {
-    /// The size of the whole stage.
-    private static final double WIDTH = 1_080;
-
-    private static final double HEIGHT = 420;
-    private static final double MARGIN = 9;
-
-    /// How much of the lines beside a small part is shown.
-    private static final double LINES = 58;
-
     /// Texts stay readable.
     private static final double SCALE_MIN = 0.85;
 
-    private final TermPicture picture;
+    /// For a picture whose subject would be cut otherwise.
+    private static final double SCALE_MIN_FOR_SUBJECT = 0.7;
+
     private final StageLayout layout = new StageLayout();
     private final DrawingView stage = new DrawingView(layout);
     private final Scale scale = new Scale(1, 1);
     private final double resolution;
 
-    /// The part of the stage that is shown; empty until the recording is read.
-    private Box part = new Box(0, 0, 0, 0);
+    /// Empty until the recording is read.
+    private PictureFrame frame;
 
     /// @param resolution window pixels per pixel of this node
-    PictureView(TermPicture picture, RecordedStages stages, Theme theme, double resolution) {
-        this.picture = picture;
+    /// @param onInk gets the colour of the ring, when the recording is read
+    PictureView(
+            TermPicture picture,
+            RecordedStages stages,
+            Theme theme,
+            double resolution,
+            Consumer<Ink> onInk) {
+        this.frame = new PictureFrame(picture, 0, 0, Drawing.EMPTY);
         this.resolution = resolution;
         setId("picture");
         getStyleClass().add("v-stage");
         setMouseTransparent(true);
-        layout.choose(picture.level());
-        layout.keepCompact();
+        if (!picture.isLarge()) {
+            layout.keepCompact();
+        }
         layout.setOptions(picture.options());
         stage.setFocusTraversable(false);
+        stage.setManaged(false);
         stage.setTravelMs(0);
         stage.setTheme(theme);
         stage.setResolution(resolution);
         stage.getTransforms().add(scale);
         getChildren().add(stage);
-        stages.read(picture.run(), this::show);
+        stages.read(
+                picture.run(),
+                recorded -> {
+                    show(recorded);
+                    onInk.accept(frame.named(picture.references().getFirst()).ink());
+                });
     }
 
     private void show(RecordedStage recorded) {
         layout.setContents(recorded.contents());
-        stage.resize(WIDTH, HEIGHT);
+        frame = PictureFrame.of(frame.picture(), layout, recorded.snapshot());
+        stage.resize(frame.width(), frame.height());
         stage.show(recorded.snapshot(), recorded.snapshot().atMs());
         stage.layout();
-        part = Box.union(shown().stream().map(DrawnElement::bounds).toList()).inset(-MARGIN);
         requestLayout();
     }
 
-    /// The elements that the picture consists of.
-    List<DrawnElement> shown() {
-        return stage.drawing().elements().stream()
-                .filter(element -> picture.elements().contains(element.id()))
-                .toList();
+    PictureFrame frame() {
+        return frame;
     }
 
-    private double scaleAt(double width) {
-        return part.width() <= 0 ? 1 : Math.clamp(width / part.width(), SCALE_MIN, 1);
+    double scaleAt(double width) {
+        double needed = frame.part().width();
+        if (needed <= 0 || width <= 0) {
+            return 1;
+        }
+        double least =
+                Math.clamp(width / frame.subject().width(), SCALE_MIN_FOR_SUBJECT, SCALE_MIN);
+        return Math.clamp(width / needed, least, 1);
+    }
+
+    /// The part of the stage that is visible at a width.
+    Box visibleAt(double width) {
+        Box part = frame.part();
+        double shown = Math.min(width / scaleAt(width), part.width());
+        double left = Math.max(part.x(), frame.subject().right() - shown);
+        return new Box(left, part.y(), shown, part.height());
     }
 
     @Override
@@ -84,7 +102,7 @@ final class PictureView extends Region {
 
     @Override
     protected double computePrefHeight(double width) {
-        return Math.ceil(part.height() * scaleAt(width));
+        return Math.ceil(frame.part().height() * scaleAt(width));
     }
 
     @Override
@@ -100,13 +118,10 @@ final class PictureView extends Region {
             scale.setY(times);
             stage.setResolution(resolution * times);
         }
-        double room = getWidth() / times;
-        double beside = Math.clamp((room - part.width()) / 2, 0, LINES);
-        double shown = Math.min(room, part.width() + 2 * beside);
-        double left = part.x() - beside;
-        stage.setClip(new Rectangle(left, part.y(), shown, part.height()));
+        Box shown = visibleAt(getWidth());
+        stage.setClip(new Rectangle(shown.x(), shown.y(), shown.width(), shown.height()));
         stage.relocate(
-                (double) Math.round(((room - shown) / 2 - left) * times),
-                (double) -Math.round(part.y() * times));
+                (double) Math.round((getWidth() - shown.width() * times) / 2 - shown.x() * times),
+                (double) -Math.round(shown.y() * times));
     }
 }

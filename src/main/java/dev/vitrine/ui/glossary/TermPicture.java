@@ -1,137 +1,279 @@
 package dev.vitrine.ui.glossary;
 
 import static dev.vitrine.lesson.Term.ACKS;
+import static dev.vitrine.lesson.Term.ADVERTISED_ADDRESS;
+import static dev.vitrine.lesson.Term.AUTO_OFFSET_RESET;
+import static dev.vitrine.lesson.Term.BATCH;
+import static dev.vitrine.lesson.Term.BOOTSTRAP_SERVER;
 import static dev.vitrine.lesson.Term.COMMITTED_OFFSET;
 import static dev.vitrine.lesson.Term.CONSUMER_GROUP;
 import static dev.vitrine.lesson.Term.CONTROLLER;
+import static dev.vitrine.lesson.Term.DEAD_LETTER_TOPIC;
+import static dev.vitrine.lesson.Term.FENCED_PRODUCER;
 import static dev.vitrine.lesson.Term.FOLLOWER;
 import static dev.vitrine.lesson.Term.GENERATION;
+import static dev.vitrine.lesson.Term.HEARTBEAT;
 import static dev.vitrine.lesson.Term.HIGH_WATERMARK;
+import static dev.vitrine.lesson.Term.IDEMPOTENCE;
 import static dev.vitrine.lesson.Term.INTERNAL_TOPIC;
 import static dev.vitrine.lesson.Term.ISR;
+import static dev.vitrine.lesson.Term.KEY;
 import static dev.vitrine.lesson.Term.LAG;
+import static dev.vitrine.lesson.Term.LAST_STABLE_OFFSET;
 import static dev.vitrine.lesson.Term.LEADER;
 import static dev.vitrine.lesson.Term.LEADER_EPOCH;
+import static dev.vitrine.lesson.Term.MARKER;
+import static dev.vitrine.lesson.Term.METADATA;
+import static dev.vitrine.lesson.Term.MIN_INSYNC_REPLICAS;
 import static dev.vitrine.lesson.Term.OFFSET;
 import static dev.vitrine.lesson.Term.PARTITION;
 import static dev.vitrine.lesson.Term.PORT;
+import static dev.vitrine.lesson.Term.PREFERRED_LEADER;
+import static dev.vitrine.lesson.Term.QUORUM;
 import static dev.vitrine.lesson.Term.RACK;
+import static dev.vitrine.lesson.Term.READ_COMMITTED;
+import static dev.vitrine.lesson.Term.REASSIGNMENT;
 import static dev.vitrine.lesson.Term.REBALANCE;
 import static dev.vitrine.lesson.Term.REPLICA;
+import static dev.vitrine.lesson.Term.SEGMENT;
+import static dev.vitrine.lesson.Term.STATIC_MEMBER;
+import static dev.vitrine.lesson.Term.TRANSACTION;
 
+import dev.vitrine.fault.Links;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.stage.StageOptions;
-import dev.vitrine.ui.stage.ZoomLevel;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// The part of a recorded stage that shows what a term means.
+/// The part of a recorded stage that shows what a term means. It refers to the stage as the text of
+/// a lesson does, so the signs that appear only while a text refers to them appear here, too.
 ///
 /// @param run the name of the recording
-/// @param elements the ids of the elements that it shows, and what lies between them
-/// @param labels the terms whose labels the stage shows; null for the stage with all panels
-/// @param level null for the closest one
+/// @param elements the ids of the elements that it shows besides those that it refers to
+/// @param references the first is the term itself, and gets a ring unless it is a frame
+/// @param labels the terms whose labels the stage shows
+/// @param isLarge whether its cells are wide, for the words at single records
 record TermPicture(
-        String run, List<String> elements, @Nullable Set<Term> labels, @Nullable ZoomLevel level) {
-    private static final String SHOP = "client-shop";
-    private static final String GROUP = "group-kitchen";
-    private static final String ROW = "replica-orders-0@1";
+        String run,
+        List<String> elements,
+        List<Reference> references,
+        Set<Term> labels,
+        boolean isLarge) {
+    private static final String SHOP_CARD = "client-shop";
+    private static final String GROUP_FRAME = "group-kitchen";
     private static final String FIRST = "broker-1";
     private static final String SECOND = "broker-2";
     private static final String THIRD = "broker-3";
-    private static final String FOURTH = "broker-4";
+
+    private static final Subject SHOP = new Subject.OfClient("shop");
+    private static final Subject KITCHEN = new Subject.OfClient("kitchen");
+    private static final Subject GROUP = new Subject.OfGroup("kitchen");
+    private static final Subject ORDERS = new Subject.OfTopic("orders");
+    private static final Subject ORDERS_0 = new Subject.OfPartition("orders", 0);
 
     StageOptions options() {
-        return labels == null
-                ? new StageOptions(false, EnumSet.allOf(Term.class), List.of())
-                : new StageOptions(true, labels, List.of());
+        Reference term = references.getFirst();
+        boolean isFrame = term.sign() == Sign.ISR || term.sign() == Sign.MAJORITY;
+        return new StageOptions(
+                true, labels, List.of(), Links.CLEAR, references, isFrame ? null : term);
+    }
+
+    private static Subject broker(int node) {
+        return new Subject.OfNode(node);
     }
 
     private static TermPicture of(String run, String... elements) {
-        return new TermPicture(run, List.of(elements), EnumSet.noneOf(Term.class), null);
+        return new TermPicture(run, List.of(elements), List.of(), Set.of(), false);
+    }
+
+    private TermPicture at(Subject... things) {
+        return at(null, null, List.of(things));
+    }
+
+    private TermPicture at(Sign sign, Subject... things) {
+        return at(sign, null, List.of(things));
+    }
+
+    /// @param to exclusive
+    private TermPicture atRecords(Sign sign, long from, long to) {
+        return at(sign, new Range(from, to), List.of(ORDERS_0));
+    }
+
+    private TermPicture at(@Nullable Sign sign, @Nullable Range offsets, List<Subject> things) {
+        List<Target> targets = things.stream().<Target>map(Target.OfThing::new).toList();
+        Reference added = new Reference("", "", "", true, "", sign, targets, offsets);
+        return new TermPicture(
+                run,
+                elements,
+                Stream.concat(references.stream(), Stream.of(added)).toList(),
+                labels,
+                isLarge);
     }
 
     private TermPicture with(Term... shown) {
-        return new TermPicture(run, elements, Set.of(shown), level);
+        return new TermPicture(run, elements, references, Set.of(shown), isLarge);
     }
 
-    /// With all labels of a lesson, and the messages that are held.
-    private TermPicture withAll() {
-        return new TermPicture(run, elements, EnumSet.allOf(Term.class), level);
-    }
-
-    private TermPicture ofAllPanels() {
-        return new TermPicture(run, elements, null, level);
-    }
-
-    private TermPicture at(ZoomLevel other) {
-        return new TermPicture(run, elements, labels, other);
+    private TermPicture large() {
+        return new TermPicture(run, elements, references, labels, true);
     }
 
     static TermPicture of(Term term) {
         return switch (term) {
-            case BROKER -> of("log", FIRST);
-            case TOPIC -> of("keys", FIRST).with(PARTITION);
-            case RECORD -> of("log", ROW);
-            case OFFSET, LOG -> of("log", ROW).with(OFFSET);
-            case PRODUCER -> of("log", SHOP);
-            case CONSUMER -> of("orders", "client-kitchen");
-            case PARTITION -> of("keys", FIRST).with(PARTITION, OFFSET);
-            case KEY -> of("keys", FIRST).with(PARTITION);
-            case BATCH -> of("batch", SHOP, FIRST).withAll();
-            case CONSUMER_GROUP -> of("partitions", GROUP).with(PARTITION, CONSUMER_GROUP);
+            case BROKER -> of("log", FIRST).at(broker(1));
+            case TOPIC -> of("keys", FIRST).at(ORDERS).with(PARTITION);
+            case RECORD -> of("log", FIRST).atRecords(Sign.RECORDS, 2, 3);
+            case OFFSET -> of("log", FIRST).at(Sign.OFFSETS, ORDERS_0).with(OFFSET);
+            case LOG -> of("log", FIRST).at(ORDERS_0).with(OFFSET);
+            case PRODUCER -> of("log").at(SHOP);
+            case CONSUMER -> of("orders").at(KITCHEN);
+            case PARTITION ->
+                    of("keys", FIRST)
+                            .at(new Subject.OfPartition("orders", 1))
+                            .with(PARTITION, OFFSET);
+            case KEY -> of("keys", SHOP_CARD).at(Sign.NOTE, SHOP).with(PARTITION, KEY);
+            case BATCH -> of("batch", FIRST).at(Sign.BATCH, ORDERS_0).with(OFFSET, BATCH);
+            case CONSUMER_GROUP -> of("partitions").at(GROUP).with(PARTITION, CONSUMER_GROUP);
             case COMMITTED_OFFSET ->
-                    of("orders", ROW).with(OFFSET, CONSUMER_GROUP, COMMITTED_OFFSET);
-            case LAG -> of("orders", GROUP).with(CONSUMER_GROUP, LAG);
-            case AUTO_OFFSET_RESET -> of("latest", ROW).with(OFFSET, CONSUMER_GROUP);
-            case DEAD_LETTER_TOPIC -> of("dead-letters", FIRST);
-            case AT_MOST_ONCE -> of("at-most-once", ROW).with(OFFSET, CONSUMER_GROUP);
-            case AT_LEAST_ONCE -> of("at-least-once", ROW).with(OFFSET, CONSUMER_GROUP);
-            case REBALANCE -> of("rebalance", GROUP).with(PARTITION, CONSUMER_GROUP, REBALANCE);
-            case GENERATION -> of("partitions", GROUP).with(PARTITION, CONSUMER_GROUP, GENERATION);
-            case HEARTBEAT -> of("heartbeat", GROUP).withAll();
+                    of("lag", FIRST)
+                            .at(Sign.COMMITTED, GROUP)
+                            .with(OFFSET, CONSUMER_GROUP, COMMITTED_OFFSET);
+            case LAG ->
+                    of("lag", FIRST)
+                            .at(Sign.LAG, GROUP)
+                            .with(OFFSET, CONSUMER_GROUP, COMMITTED_OFFSET, LAG);
+            case AUTO_OFFSET_RESET ->
+                    of("latest", "group-accounting")
+                            .at(Sign.START, new Subject.OfClient("accounting"))
+                            .with(OFFSET, CONSUMER_GROUP, COMMITTED_OFFSET, AUTO_OFFSET_RESET);
+            case DEAD_LETTER_TOPIC ->
+                    of("dead-letters", FIRST)
+                            .large()
+                            .at(Sign.DEAD_LETTER, new Subject.OfTopic("dead-letters"))
+                            .with(DEAD_LETTER_TOPIC);
+            case AT_MOST_ONCE ->
+                    of("at-most-once", FIRST)
+                            .at(Sign.SKIPPED, ORDERS_0)
+                            .with(OFFSET, CONSUMER_GROUP);
+            case AT_LEAST_ONCE ->
+                    of("at-least-once", FIRST)
+                            .at(Sign.TWICE, ORDERS_0)
+                            .with(OFFSET, CONSUMER_GROUP);
+            case REBALANCE ->
+                    of("rebalance", GROUP_FRAME)
+                            .at(Sign.STATE, GROUP)
+                            .with(PARTITION, CONSUMER_GROUP, REBALANCE);
+            case GENERATION ->
+                    of("partitions", GROUP_FRAME)
+                            .at(Sign.GENERATION, GROUP)
+                            .with(PARTITION, CONSUMER_GROUP, GENERATION);
+            case HEARTBEAT ->
+                    of("heartbeat", GROUP_FRAME)
+                            .at(Sign.COUNTDOWN, KITCHEN)
+                            .with(CONSUMER_GROUP, HEARTBEAT);
             case STATIC_MEMBER ->
-                    of("static-member", GROUP).with(PARTITION, CONSUMER_GROUP, GENERATION);
-            case REPLICA -> of("racks", FIRST, SECOND).with(OFFSET);
-            case REPLICATION_FACTOR -> of("racks", FIRST, THIRD).with(OFFSET);
-            case LEADER -> of("racks", SHOP, FIRST).with(OFFSET, LEADER, FOLLOWER);
-            case FOLLOWER -> of("racks", FIRST, SECOND).with(OFFSET, LEADER, FOLLOWER);
-            case ISR -> of("in-sync", FIRST, THIRD).with(OFFSET, LEADER, FOLLOWER, ISR);
+                    of("static-member", GROUP_FRAME)
+                            .at(Sign.NAME_TAG)
+                            .with(PARTITION, CONSUMER_GROUP, STATIC_MEMBER);
+            case REPLICA -> of("racks", FIRST, SECOND).at(ORDERS_0, broker(2)).with(REPLICA);
+            case REPLICATION_FACTOR -> of("racks", FIRST, THIRD).at(ORDERS_0).with(REPLICA);
+            case LEADER ->
+                    of("racks", FIRST, SECOND).at(Sign.LEADER, ORDERS_0).with(LEADER, FOLLOWER);
+            case FOLLOWER ->
+                    of("racks", FIRST, SECOND)
+                            .at(Sign.FOLLOWER, ORDERS_0, broker(2))
+                            .with(LEADER, FOLLOWER);
+            case ISR ->
+                    of("in-sync", FIRST, THIRD).at(Sign.ISR, ORDERS_0).with(LEADER, FOLLOWER, ISR);
             case HIGH_WATERMARK ->
-                    of("replicas", FIRST, SECOND).with(OFFSET, REPLICA, HIGH_WATERMARK);
-            case ACKS -> of("replicas", SHOP, FIRST).with(OFFSET, REPLICA, ACKS);
+                    of("replicas", FIRST, SECOND)
+                            .at(Sign.HIGH_WATERMARK, ORDERS_0, broker(1))
+                            .with(OFFSET, REPLICA, LEADER, HIGH_WATERMARK);
+            case ACKS -> of("replicas", SHOP_CARD).at(Sign.ACKS, SHOP).with(REPLICA, ACKS);
             case MIN_INSYNC_REPLICAS ->
-                    of("too-few-replicas", SHOP, FIRST, SECOND).with(OFFSET, LEADER, ACKS);
-            case IDEMPOTENCE -> of("sent-twice", SHOP, FIRST).withAll();
-            case TRANSACTION, READ_COMMITTED, LAST_STABLE_OFFSET ->
-                    of("open-transaction", ROW).withAll();
-            case MARKER -> of("fenced-producer", ROW).withAll();
-            case TRANSACTION_COORDINATOR, FENCED_PRODUCER ->
-                    of("fenced-producer", SHOP, FIRST).withAll();
-            case EXACTLY_ONCE -> of("exactly-once", FIRST).withAll();
+                    of("too-few-replicas", FIRST, SECOND)
+                            .at(Sign.ISR, ORDERS_0)
+                            .with(LEADER, ISR, MIN_INSYNC_REPLICAS);
+            case IDEMPOTENCE ->
+                    of("sent-twice", FIRST)
+                            .large()
+                            .atRecords(Sign.BATCH, 2, 3)
+                            .with(BATCH, IDEMPOTENCE);
+            case TRANSACTION ->
+                    of("open-transaction", FIRST).at(Sign.TRANSACTION, ORDERS_0).with(TRANSACTION);
+            case READ_COMMITTED ->
+                    of("open-transaction", "client-kitchen")
+                            .at(Sign.ISOLATION, KITCHEN)
+                            .with(TRANSACTION, READ_COMMITTED);
+            case LAST_STABLE_OFFSET ->
+                    of("open-transaction", FIRST)
+                            .at(Sign.LAST_STABLE_OFFSET, ORDERS_0)
+                            .with(OFFSET, TRANSACTION, LAST_STABLE_OFFSET);
+            case MARKER ->
+                    of("markers", FIRST)
+                            .large()
+                            .at(Sign.MARKER, ORDERS_0)
+                            .with(OFFSET, TRANSACTION, MARKER);
+            case TRANSACTION_COORDINATOR ->
+                    of("markers", FIRST).at(Sign.COORDINATOR, broker(1)).with(TRANSACTION, MARKER);
+            case FENCED_PRODUCER ->
+                    of("fenced-producer", "client-new")
+                            .at(SHOP)
+                            .at(Sign.NAME_TAG)
+                            .with(TRANSACTION, FENCED_PRODUCER);
+            case EXACTLY_ONCE ->
+                    of("exactly-once", FIRST)
+                            .at(Sign.TRANSACTION, new Subject.OfTopic("bills"))
+                            .with(TRANSACTION, MARKER, CONSUMER_GROUP, COMMITTED_OFFSET);
             case UNCLEAN_ELECTION ->
-                    of("unclean-election", FIRST, SECOND).with(OFFSET, LEADER, REPLICA);
+                    of("unclean-election", FIRST, SECOND)
+                            .at(Sign.UNCLEAN_LEADER, broker(2))
+                            .with(LEADER, REPLICA, ISR);
             case LEADER_EPOCH ->
-                    of("new-leader", FIRST, SECOND).with(LEADER, LEADER_EPOCH).at(ZoomLevel.LANES);
-            case BOOTSTRAP_SERVER -> of("first-request", SHOP, FIRST, THIRD).ofAllPanels();
-            case ADVERTISED_ADDRESS -> of("racks", FIRST, THIRD).with(PORT);
-            case METADATA -> of("metadata", SHOP, FIRST, SECOND).ofAllPanels();
-            case PREFERRED_LEADER -> of("balanced", FIRST, THIRD).with(PARTITION, LEADER, FOLLOWER);
+                    of("new-leader", SECOND)
+                            .at(Sign.EPOCH_RECORDS, ORDERS_0, broker(2))
+                            .with(LEADER, LEADER_EPOCH);
+            case BOOTSTRAP_SERVER ->
+                    of("bootstrap", SHOP_CARD)
+                            .at(Sign.ADDRESSES, SHOP)
+                            .with(LEADER, BOOTSTRAP_SERVER);
+            case ADVERTISED_ADDRESS ->
+                    of("racks", FIRST)
+                            .at(Sign.ADVERTISED_ADDRESS, broker(1))
+                            .with(PORT, ADVERTISED_ADDRESS);
+            case METADATA ->
+                    of("bootstrap", SHOP_CARD)
+                            .at(Sign.NOTE, SHOP)
+                            .with(PARTITION, LEADER, METADATA);
+            case PREFERRED_LEADER ->
+                    of("racks").at(Sign.REPLICA_LIST, ORDERS_0).with(LEADER, PREFERRED_LEADER);
             case REASSIGNMENT ->
-                    of("reassignment", FIRST, THIRD).with(OFFSET, LEADER, FOLLOWER, ISR);
-            case CONTROLLER ->
-                    of("new-leader", FIRST, THIRD).with(OFFSET, LEADER, FOLLOWER, CONTROLLER);
-            case QUORUM -> of("quorum", SECOND, FOURTH).with(CONTROLLER);
-            case RACK -> of("racks", FIRST, THIRD).with(OFFSET, RACK);
-            case RETENTION, SEGMENT -> of("retention", ROW).with(OFFSET);
-            case COMPACTION -> of("compaction", ROW).with(OFFSET);
-            case TOMBSTONE -> of("tombstone", ROW).with(OFFSET);
-            case INTERNAL_TOPIC -> of("orders", FIRST).with(INTERNAL_TOPIC);
-            case PORT -> of("log", FIRST).with(PORT);
+                    of("reassignment", FIRST, THIRD)
+                            .at(Sign.REPLICA_LIST, ORDERS_0, broker(3))
+                            .with(LEADER, REASSIGNMENT);
+            case CONTROLLER -> of("quorum", "majority").at(Sign.ACTIVE_CONTROLLER).with(CONTROLLER);
+            case QUORUM -> of("quorum").at(Sign.MAJORITY).with(CONTROLLER, QUORUM);
+            case RACK -> of("racks", FIRST, THIRD).at(Sign.RACK).with(RACK);
+            case RETENTION -> of("retention", FIRST).at(Sign.DELETED, ORDERS_0).with(OFFSET);
+            case SEGMENT ->
+                    of("segments", FIRST)
+                            .at(Sign.SEGMENT, ORDERS_0)
+                            .at(Sign.ACTIVE_SEGMENT, ORDERS_0)
+                            .with(OFFSET, SEGMENT);
+            case COMPACTION -> of("compaction", FIRST).at(Sign.DELETED, ORDERS_0).with(OFFSET);
+            case TOMBSTONE -> of("tombstone", FIRST).atRecords(Sign.RECORDS, 5, 6).with(OFFSET);
+            case INTERNAL_TOPIC ->
+                    of("orders", FIRST).at(Sign.INTERNAL_TOPIC, broker(1)).with(INTERNAL_TOPIC);
+            case PORT -> of("log", FIRST).at(Sign.PORT, broker(1));
         };
     }
 }

@@ -2,6 +2,7 @@ package dev.vitrine.ui.glossary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.recording.RecordingFile;
@@ -52,6 +53,10 @@ final class TermPicturesTest {
     private static final double WIDTH = 420;
 
     private static final double HEIGHT = 700;
+
+    /// The width of a picture in that panel, beside its scroll bar.
+    private static final double ROOM = 353;
+
     private static final double PICTURE_HEIGHT_MAX = 420;
 
     private static final List<List<Term>> SHOWN =
@@ -95,12 +100,19 @@ final class TermPicturesTest {
         for (String language : SHIPPED.languages()) {
             Texts.use(SHIPPED.in(language).phrases());
             PictureView view =
-                    Fx.on(() -> new PictureView(picture, PictureRecorder.in(RUNS), Theme.LIGHT, 1));
+                    Fx.on(() ->
+                            new PictureView(
+                                    picture, PictureRecorder.in(RUNS), Theme.LIGHT, 1, _ -> {}));
 
-            assertThat(view.shown())
+            assertThat(view.frame().surroundings())
                     .extracting(DrawnElement::id)
                     .containsExactlyInAnyOrderElementsOf(picture.elements());
-            assertThat(Fx.on(() -> view.prefHeight(WIDTH))).isBetween(40.0, PICTURE_HEIGHT_MAX);
+            for (Reference each : picture.references()) {
+                assertThat(view.frame().named(each).problem(view.visibleAt(ROOM), 1))
+                        .as("%s of %s in %s", each.sign(), each.things(), language)
+                        .isEmpty();
+            }
+            assertThat(Fx.on(() -> view.prefHeight(ROOM))).isBetween(40.0, PICTURE_HEIGHT_MAX);
         }
     }
 
@@ -118,7 +130,7 @@ final class TermPicturesTest {
         Golden.check("glossary-light", Golden.sheet(rows));
     }
 
-    private static Node entry(Term term, Theme theme) {
+    static Node entry(Term term, Theme theme) {
         LessonModel model = new LessonModel();
         model.glossaryProperty().set(SHIPPED.glossary());
         GlossaryPanel panel =

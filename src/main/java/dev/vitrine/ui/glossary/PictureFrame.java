@@ -1,0 +1,109 @@
+package dev.vitrine.ui.glossary;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.theme.Theme;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The stage of a [TermPicture] at one size, and the part of it that the picture shows.
+record PictureFrame(TermPicture picture, double width, double height, Drawing drawing) {
+    private static final double WIDTH_MAX = 1_160;
+    private static final double WIDTH_MIN = 400;
+    private static final double HEIGHT_MAX = 520;
+    private static final double HEIGHT_MIN = 200;
+
+    /// A part of this width fits into the panel, and gets no narrower.
+    private static final double FITTING = 350;
+
+    private static final double STEP = 40;
+    private static final double MARGIN = 9;
+
+    /// The smallest stage on which the picture has all the words that it has on a large one. Its
+    /// cards have little empty room, so that they fit into the panel.
+    static PictureFrame of(TermPicture picture, StageLayout layout, Snapshot snapshot) {
+        FontMeasure measure = new FontMeasure();
+        PictureFrame best = at(picture, layout, snapshot, WIDTH_MAX, HEIGHT_MAX, measure);
+        List<String> words = best.words();
+        for (double width = WIDTH_MAX - STEP;
+                width >= WIDTH_MIN && best.part().width() > FITTING;
+                width -= STEP) {
+            PictureFrame next = at(picture, layout, snapshot, width, best.height, measure);
+            best = next.has(words) && next.part().width() < best.part().width() ? next : best;
+        }
+        for (double height = HEIGHT_MAX - STEP; height >= HEIGHT_MIN; height -= STEP) {
+            PictureFrame next = at(picture, layout, snapshot, best.width, height, measure);
+            best = next.has(words) && next.part().area() < best.part().area() ? next : best;
+        }
+        return best;
+    }
+
+    private static PictureFrame at(
+            TermPicture picture,
+            StageLayout layout,
+            Snapshot snapshot,
+            double width,
+            double height,
+            FontMeasure measure) {
+        DrawingInput input =
+                new DrawingInput(
+                        snapshot, snapshot.atMs(), width, height, 0, null, Theme.LIGHT.palette());
+        return new PictureFrame(picture, width, height, layout.draw(input, measure));
+    }
+
+    private boolean has(List<String> words) {
+        Box stage = new Box(0, 0, width, height);
+        return picture.references().stream()
+                        .allMatch(each -> named(each).problem(stage, 1).isEmpty())
+                && drawing.height() <= height
+                && words().equals(words);
+    }
+
+    private List<String> words() {
+        Box part = part();
+        return drawing.labels().stream()
+                .filter(label -> part.contains(label.bounds()))
+                .map(Shape.Label::text)
+                .sorted()
+                .toList();
+    }
+
+    NamedElements named(Reference reference) {
+        return NamedElements.of(reference, drawing.elements());
+    }
+
+    /// The elements that the picture shows around what it points at.
+    List<DrawnElement> surroundings() {
+        return drawing.elements().stream()
+                .filter(element -> picture.elements().contains(element.id()))
+                .toList();
+    }
+
+    private Stream<DrawnElement> pointedAt() {
+        return picture.references().stream().flatMap(each -> named(each).elements().stream());
+    }
+
+    /// What must not be cut off.
+    Box subject() {
+        return around(pointedAt());
+    }
+
+    /// What is shown if the panel is wide enough.
+    Box part() {
+        return around(Stream.concat(surroundings().stream(), pointedAt()));
+    }
+
+    private static Box around(Stream<DrawnElement> elements) {
+        List<Box> boxes = elements.map(DrawnElement::bounds).toList();
+        return boxes.isEmpty() ? new Box(0, 0, 0, 0) : Box.union(boxes).inset(-MARGIN);
+    }
+}
