@@ -74,6 +74,11 @@ final class DrawingCanvas {
         return true;
     }
 
+    /// The next drawing is painted completely.
+    void forget() {
+        painted = null;
+    }
+
     /// Shows a drawing. Repaints what changed, or everything when the `look` changed.
     ///
     /// @param before the drawing that was shown last

@@ -203,6 +203,12 @@ public final class DrawingView extends Region {
                 : new Point2D(element.bounds().centreX(), element.bounds().centreY() - scrollY);
     }
 
+    /// Paints everything again, so that the pixels do not depend on earlier drawings.
+    public void repaint() {
+        canvas.forget();
+        canvas.show(drawing, drawing, look(getWidth(), getHeight()));
+    }
+
     /// Draws again, for example after the zoom changed.
     public void redraw() {
         double width = getWidth();

@@ -89,6 +89,7 @@ final class StillWindow implements AutoCloseable {
     }
 
     Screenshot picture(String name) {
+        stage().repaint();
         return new Screenshot(
                 name, Picture.pixels(window.scene().snapshot(null)), varies ? stageArea() : null);
     }
