@@ -64,6 +64,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.ConfigWarnings", "the value of cleanup.policy"),
                     Map.entry("ui.stage.StageLogs", "the value of cleanup.policy"),
                     Map.entry("ui.model.Forms", "what a person types"),
+                    Map.entry("ui.model.FormSetting", "what a person types"),
                     Map.entry("ui.model.FrameText", "Kafka's name of an API"),
                     Map.entry(
                             "ui.log.RecordText", "the key and value of a record, to shorten them"),
