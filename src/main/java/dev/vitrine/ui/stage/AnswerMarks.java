@@ -73,7 +73,11 @@ public final class AnswerMarks {
         return Target.nameOf(spot.thing()) + (spot.isOffset() ? " " + spot.offset() : "");
     }
 
+    /// Offers all places or none: a part of them would hint at the answer, or away from it.
     private void offer(StageAnswers answers) {
+        if (answers.offered().stream().anyMatch(spot -> boxes(spot, stage.elements()).isEmpty())) {
+            return;
+        }
         List<Box> all = new ArrayList<>();
         for (int index = 0; index < answers.offered().size(); index++) {
             Spot spot = answers.offered().get(index);

@@ -87,7 +87,8 @@ public final class ReferenceCheck extends StillLesson {
                                                     problem)));
         }
         ShownQuestion asked = window.model().questionProperty().get();
-        if (asked != null && asked.waits()) {
+        // A class votes, and does not click.
+        if (asked != null && asked.waits() && asked.votes() == null) {
             asked.spots().values().stream()
                     .filter(spot ->
                             AnswerMarks.boxes(spot, stage.drawing().elements()).stream()

@@ -101,6 +101,13 @@ final class AnswerMarksTest {
     }
 
     @Test
+    void noOffsetIsOfferedWhenSomeHaveLeftTheStage() {
+        script.grow("orders", 0, 20);
+
+        assertThat(draw(OFFSET, null).element("answer-11")).isNull();
+    }
+
+    @Test
     void clickOnTheLogOfABrokerChoosesThatBroker() {
         Drawing drawing = draw(BROKER, null);
 
