@@ -83,8 +83,9 @@ public final class AnswerMarks {
             Spot spot = answers.offered().get(index);
             List<Box> boxes = boxes(spot, stage.elements());
             for (int part = 0; part < boxes.size(); part++) {
-                ring(boxes.get(part), Ink.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
-                button(spot, index, part, boxes.get(part));
+                Box ring = clearOfWords(spot, boxes.get(part));
+                ring(ring, Ink.ACCENT, OFFERED_WIDTH, Shape.Dash.DASHED);
+                button(spot, index, part, boxes.get(part).union(ring));
             }
             all.addAll(boxes);
         }
@@ -100,6 +101,18 @@ public final class AnswerMarks {
                             answers.offered().getFirst().isOffset());
             drawing.pill(place.centreX(), place.centreY(), words, Ink.ACCENT, false);
         }
+    }
+
+    /// Where words run across several cells, the ring surrounds the offset below the cell.
+    private Box clearOfWords(Spot spot, Box box) {
+        boolean hasWords =
+                stage.labels().stream()
+                        .map(Shape.Label::box)
+                        .anyMatch(text -> text.overlaps(box) && text.width() > box.width() + CARD_AIR);
+        double top = box.bottom() + RecordMeasures.READ - CARD_AIR;
+        return spot.isOffset() && hasWords
+                ? new Box(box.x(), top, box.width(), RecordMeasures.OFFSETS + 2 * CARD_AIR)
+                : box;
     }
 
     private void button(Spot spot, int index, int part, Box box) {
