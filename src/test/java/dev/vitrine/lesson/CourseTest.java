@@ -116,6 +116,42 @@ final class CourseTest {
                 .noneMatch(text -> text.endsWith("?"));
     }
 
+    /// [LessonsTest] presses the controls, and waits for what they promise.
+    @Test
+    void eachThingToTryHasControlsThatPromiseItsResult() {
+        for (Lesson lesson : lessons(SHIPPED)) {
+            for (Step step : steps(lesson)) {
+                if (!step.variation().isEmpty()) {
+                    List<Control> controls = step.guidance().trial().controls();
+                    assertThat(controls).as("the controls of %s", lesson.id()).isNotEmpty();
+                    assertThat(controls.getLast().promise())
+                            .as("the promise of %s", lesson.id())
+                            .isNotNull();
+                }
+            }
+        }
+    }
+
+    /// A step that acts or waits needs one click to begin, and one to go on.
+    @Test
+    void noStepNeedsTwoClicksForOneUnchangedSentence() {
+        List<String> unchanged = new ArrayList<>();
+        for (Lesson lesson : lessons(SHIPPED)) {
+            for (Step step : lesson.isChallenge() ? List.<Step>of() : steps(lesson)) {
+                boolean needsTwo =
+                        !step.actions().isEmpty()
+                                || !step.waits().isEmpty()
+                                || !step.explanation().isEmpty();
+                if (needsTwo
+                        && (step.explanation().isEmpty()
+                                || step.explanation().equals(step.narration()))) {
+                    unchanged.add(lesson.id() + ": " + step.narration());
+                }
+            }
+        }
+        assertThat(unchanged).isEmpty();
+    }
+
     @Test
     void eachTermIsIntroducedOnce() {
         Set<Term> known = EnumSet.noneOf(Term.class);

@@ -108,7 +108,8 @@ public final class AnswerMarks {
         boolean hasWords =
                 stage.labels().stream()
                         .map(Shape.Label::box)
-                        .anyMatch(text -> text.overlaps(box) && text.width() > box.width() + CARD_AIR);
+                        .anyMatch(text ->
+                                text.overlaps(box) && text.width() > box.width() + CARD_AIR);
         double top = box.bottom() + RecordMeasures.READ - CARD_AIR;
         return spot.isOffset() && hasWords
                 ? new Box(box.x(), top, box.width(), RecordMeasures.OFFSETS + 2 * CARD_AIR)
