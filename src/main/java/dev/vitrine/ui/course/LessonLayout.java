@@ -2,8 +2,6 @@ package dev.vitrine.ui.course;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.fault.Fault;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Lesson.Step;
@@ -88,9 +86,6 @@ public final class LessonLayout {
     private ViewDirective.@Nullable Resolved followed;
     private LongConsumer onFrame = atMs -> {};
     private boolean isPast;
-
-    /// The faults that held frames when the time last stood still.
-    private Links holds = Links.CLEAR;
 
     /// How long the picture has stood still so far, and since which frame it does now.
     private long stoodMs;
@@ -301,7 +296,6 @@ public final class LessonLayout {
                         known == null ? EnumSet.allOf(Term.class) : known,
                         turn == null ? List.of() : turn.due(),
                         StepPosition.shownIn(model).map(Step::actions).orElse(List.of()),
-                        holds,
                         model.references().allProperty().get(),
                         model.references().litProperty().get(),
                         StageAnswers.of(
@@ -369,7 +363,6 @@ public final class LessonLayout {
         answerWelcome(next);
         if (isShown()) {
             view.setRoom((width, height) -> layout.showsRecords(next, width, height, measure));
-            showHolds(next);
             stage.show(next, atMs);
             lights.update();
             view.show(next, atMs);
@@ -391,21 +384,6 @@ public final class LessonLayout {
                     model.narrationProperty().set(answer.brokers());
                     model.explanationProperty().set(answer.orders());
                 });
-    }
-
-    private void showHolds(Snapshot next) {
-        if (next.traffic().paused()) {
-            Links now = Links.CLEAR;
-            for (Fault fault : current.faults()) {
-                if (fault instanceof Fault.Hold hold) {
-                    now = now.with(hold);
-                }
-            }
-            if (!now.equals(holds)) {
-                holds = now;
-                showOptions();
-            }
-        }
     }
 
     /// The number of the change that the stage explains.

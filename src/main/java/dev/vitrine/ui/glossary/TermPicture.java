@@ -39,7 +39,6 @@ import static dev.vitrine.lesson.Term.SEGMENT;
 import static dev.vitrine.lesson.Term.STATIC_MEMBER;
 import static dev.vitrine.lesson.Term.TRANSACTION;
 
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -83,8 +82,7 @@ record TermPicture(
     StageOptions options() {
         Reference term = references.getFirst();
         boolean isFrame = term.sign() == Sign.ISR || term.sign() == Sign.MAJORITY;
-        return new StageOptions(
-                true, labels, List.of(), Links.CLEAR, references, isFrame ? null : term);
+        return new StageOptions(true, labels, List.of(), references, isFrame ? null : term);
     }
 
     private static Subject broker(int node) {

@@ -141,7 +141,7 @@ record HeldFrames(
         if (!options.isLesson() || !traffic.paused() || !frame.isHeld()) {
             return true;
         }
-        Links holds = options.holds();
+        Links holds = traffic.faults();
         return Stream.of(frame, traffic.first(frame))
                 .filter(Objects::nonNull)
                 .anyMatch(

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
@@ -24,8 +23,6 @@ import java.util.Set;
 /// @param terms the terms that are explained; labels of others are left out
 /// @param turn the actions of the student's turn that are still to be done; their controls pulse
 /// @param actions all those of the step; a client that they start has an outline until then
-/// @param holds the faults that hold frames. While time stands still all frames wait, and a lesson
-///   shows only these
 /// @param references what the texts of the step refer to. With references nothing is dimmed
 /// @param lit the reference that the mouse is on; null for none
 /// @param answers the places that answer the question of the step
@@ -34,7 +31,6 @@ public record StageOptions(
         Set<Term> terms,
         List<Action> turn,
         List<Action> actions,
-        Links holds,
         List<Reference> references,
         @Nullable Reference lit,
         StageAnswers answers) {
@@ -58,10 +54,9 @@ public record StageOptions(
             Set<Term> terms,
             List<Action> turn,
             List<Action> actions,
-            Links holds,
             List<Reference> references,
             @Nullable Reference lit) {
-        this(isLesson, terms, turn, actions, holds, references, lit, StageAnswers.NONE);
+        this(isLesson, terms, turn, actions, references, lit, StageAnswers.NONE);
     }
 
     /// Without the actions of a step.
@@ -69,15 +64,14 @@ public record StageOptions(
             boolean isLesson,
             Set<Term> terms,
             List<Action> turn,
-            Links holds,
             List<Reference> references,
             @Nullable Reference lit) {
-        this(isLesson, terms, turn, List.of(), holds, references, lit);
+        this(isLesson, terms, turn, List.of(), references, lit);
     }
 
-    /// Without references, and without a fault that holds frames.
+    /// Without references.
     public StageOptions(boolean isLesson, Set<Term> terms, List<Action> turn) {
-        this(isLesson, terms, turn, Links.CLEAR, List.of(), null);
+        this(isLesson, terms, turn, List.of(), null);
     }
 
     /// Whether no label is left out.

@@ -2,7 +2,6 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Subject;
@@ -65,7 +64,6 @@ final class AnswerMarksTest {
                         EnumSet.allOf(Term.class),
                         List.of(),
                         List.of(),
-                        Links.CLEAR,
                         List.of(),
                         null,
                         StageAnswers.of(asked, selected)));

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
-import dev.vitrine.fault.Fault;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
@@ -170,10 +168,8 @@ final class ClassroomStageTest {
 
     @Test
     void frameThatAFaultHoldsKeepsItsSignWhileTheStudentReads() {
-        Links holds = Links.CLEAR.with((Fault.Hold) Fault.parse("hold FETCH clients->1"));
-        stage.setOptions(
-                new StageOptions(
-                        true, EnumSet.allOf(Term.class), List.of(), holds, List.of(), null));
+        script.emit(
+                new Event.FaultInjected(Event.OUTSIDE, script.nowMs(), "hold FETCH clients->1"));
         parkAFetchWhileTimeStandsStill();
         assertThat(draw(440).elements())
                 .extracting(DrawnElement::text)

@@ -7,7 +7,6 @@ import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.event.TransactionState;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
@@ -105,14 +104,7 @@ class ClientSignsTest {
                     stage.setContents(sent);
                     stage.setReceived((_, _, _) -> received);
                     stage.setOptions(
-                            new StageOptions(
-                                    true,
-                                    terms,
-                                    List.of(),
-                                    actions,
-                                    Links.CLEAR,
-                                    references,
-                                    null));
+                            new StageOptions(true, terms, List.of(), actions, references, null));
                     return stage.draw(input, new FontMeasure());
                 });
         assertThat(LayoutFaults.of(drawing, WIDTH, HEIGHT, 1)).isEmpty();

@@ -3,7 +3,6 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -76,7 +75,7 @@ final class ClusterSignsTest {
     }
 
     private StageOptions lesson() {
-        return new StageOptions(true, terms, List.of(), Links.CLEAR, List.copyOf(references), null);
+        return new StageOptions(true, terms, List.of(), List.copyOf(references), null);
     }
 
     private void referTo(Sign sign) {

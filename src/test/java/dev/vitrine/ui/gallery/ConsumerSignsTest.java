@@ -7,7 +7,6 @@ import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Event.RebalanceStep;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -105,12 +104,7 @@ class ConsumerSignsTest {
                     stage.setReceived((_, _, _) -> received);
                     stage.setOptions(
                             new StageOptions(
-                                    true,
-                                    EnumSet.allOf(Term.class),
-                                    List.of(),
-                                    Links.CLEAR,
-                                    references,
-                                    null));
+                                    true, EnumSet.allOf(Term.class), List.of(), references, null));
                     return stage.draw(input, new FontMeasure());
                 });
         return drawing.elements().stream()

@@ -3,7 +3,6 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -48,12 +47,7 @@ final class CountdownTest {
         stage.setContents(new CannedRecords());
         stage.setOptions(
                 new StageOptions(
-                        true,
-                        EnumSet.range(Term.BROKER, Term.ACKS),
-                        List.of(),
-                        Links.CLEAR,
-                        references,
-                        null));
+                        true, EnumSet.range(Term.BROKER, Term.ACKS), List.of(), references, null));
         DrawingInput input =
                 new DrawingInput(
                         script.snapshot(),

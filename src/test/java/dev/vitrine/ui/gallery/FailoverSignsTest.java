@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -53,7 +52,7 @@ final class FailoverSignsTest {
         StageLayout stage = new StageLayout();
         stage.setContents(new CannedRecords());
         stage.setReceived((_, _, _) -> received);
-        stage.setOptions(new StageOptions(true, terms, List.of(), Links.CLEAR, references, null));
+        stage.setOptions(new StageOptions(true, terms, List.of(), references, null));
         DrawingInput input =
                 new DrawingInput(
                         script.snapshot(),

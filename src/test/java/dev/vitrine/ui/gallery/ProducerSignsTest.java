@@ -8,7 +8,6 @@ import dev.vitrine.event.Event.SentRecord;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.event.TransactionState;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -141,8 +140,7 @@ final class ProducerSignsTest {
                         .toList();
         StageLayout stage = new StageLayout();
         stage.setOptions(
-                new StageOptions(
-                        true, EnumSet.allOf(Term.class), List.of(), Links.CLEAR, references, null));
+                new StageOptions(true, EnumSet.allOf(Term.class), List.of(), references, null));
         stage.setContents(contents);
         DrawingInput input =
                 new DrawingInput(

@@ -3,7 +3,6 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -52,8 +51,7 @@ class ReasonSignsTest {
         StageLayout stage = new StageLayout();
         stage.setContents(records);
         stage.setOptions(
-                new StageOptions(
-                        true, EnumSet.allOf(Term.class), List.of(), Links.CLEAR, references, null));
+                new StageOptions(true, EnumSet.allOf(Term.class), List.of(), references, null));
         DrawingInput input =
                 new DrawingInput(
                         script.snapshot(),
