@@ -40,7 +40,7 @@ final class ElementsAreNotReadBackTest {
                     "shows it",
                     "LedgerView text",
                     "shows it as the name of a highlight",
-                    "PictureView id",
+                    "PictureFrame id",
                     "finds the elements that a term of the glossary names",
                     "RecordDots text",
                     "shows it on the copy of a cell that travels",
@@ -48,6 +48,8 @@ final class ElementsAreNotReadBackTest {
                     "is a part of the id of the ring around the element",
                     "Rings tip",
                     "is a part of the tip of the ring",
+                    "StageClicks id",
+                    "finds the place of a clicked element for its menu",
                     "MovingShapes id",
                     "finds the same element in the other layout");
 

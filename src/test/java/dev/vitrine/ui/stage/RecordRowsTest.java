@@ -6,10 +6,12 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingAction;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.gallery.Exhibit;
 
 import org.junit.jupiter.api.Test;
@@ -110,7 +112,12 @@ class RecordRowsTest {
                 .isEqualTo("Read by billing");
         assertThat(drawing.element("read-kitchen-orders-0@1-7")).isNull();
         assertThat(texts(drawing)).contains("aborted").doesNotContain("skipped");
-        assertThat(Stages.element(drawing, "reads-orders-0-kitchen").text()).endsWith(": 9");
+        DrawnElement position = Stages.element(drawing, "reads-orders-0-kitchen");
+        assertThat(position.text()).isEqualTo("kitchen must wait here");
+        assertThat(position.value())
+                .isInstanceOfSatisfying(
+                        SignMeaning.class,
+                        sign -> assertThat(sign.offsets()).isEqualTo(new Range(9, 10)));
     }
 
     @Test
