@@ -25,7 +25,7 @@ import javax.imageio.ImageIO;
 /// written beside it.
 final class KeptPictures {
     private static final String PNG = ".png";
-    private static final Pattern NAME = Pattern.compile("\\d+\\.\\d+(-[a-z]+)?\\.png");
+    private static final Pattern NAME = Pattern.compile("(\\d+\\.\\d+(-[a-z]+)?|end)\\.png");
 
     private final Path folder;
 

@@ -1,5 +1,7 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.lesson.expression.ExpressionEvaluator;
+
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,11 +15,13 @@ import java.util.Map;
 /// @param solution values that pass the test, by [ChangeableSetting#key]; empty if the file has
 ///   none
 /// @param success why the cluster passes, for a student who has solved the challenge; may be empty
+/// @param references the phrases of that text that refer to the stage
 public record Challenge(
         List<ChangeableSetting> mayChange,
         List<String> hints,
         Map<String, String> solution,
-        String success) {
+        String success,
+        List<Reference> references) {
     /// The name by which conditions of the test know how many settings the student has changed.
     public static final String CHANGES = "changes";
 
@@ -25,5 +29,10 @@ public record Challenge(
         mayChange = List.copyOf(mayChange);
         hints = List.copyOf(hints);
         solution = Collections.unmodifiableMap(new LinkedHashMap<>(solution));
+    }
+
+    /// The references of [#success], with their present brokers.
+    public List<Reference> references(ExpressionEvaluator facts) {
+        return references.stream().map(each -> each.withValues(text -> text, facts)).toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.TextWithValues;
 
+import java.util.List;
 import java.util.Map;
 
 /// A fact of a lesson, with the condition that checks it.
@@ -13,6 +14,7 @@ import java.util.Map;
 /// @param withinMs the time limit for [When#EVENTUALLY], in the cluster's time
 /// @param otherwise what the student reads when the fact does not hold; may be empty
 /// @param values the expressions in that text, by their text between the braces
+/// @param references the phrases of that text that refer to the stage
 public record Expectation(
         String id,
         String text,
@@ -20,10 +22,11 @@ public record Expectation(
         ParsedExpression condition,
         long withinMs,
         String otherwise,
-        Map<String, ParsedExpression> values) {
+        Map<String, ParsedExpression> values,
+        List<Reference> references) {
     public Expectation(
             String id, String text, When when, ParsedExpression condition, long withinMs) {
-        this(id, text, when, condition, withinMs, "", Map.of());
+        this(id, text, when, condition, withinMs, "", Map.of(), List.of());
     }
 
     public enum When {
@@ -62,6 +65,13 @@ public record Expectation(
     /// What the student reads when the fact does not hold.
     public String otherwise(ExpressionEvaluator facts) {
         return TextWithValues.of(otherwise, values, facts);
+    }
+
+    /// The references of that text, with the same values.
+    public List<Reference> references(ExpressionEvaluator facts) {
+        return references.stream()
+                .map(each -> each.withValues(text -> TextWithValues.of(text, values, facts), facts))
+                .toList();
     }
 
     /// Whether the condition must be checked at every moment.

@@ -1,5 +1,9 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.lesson.expression.ExpressionEvaluator;
+
+import java.util.List;
+
 /// The result of a fact.
 ///
 /// @param reached false if the lesson stopped before this fact; then it does not hold
@@ -8,13 +12,39 @@ package dev.vitrine.lesson;
 ///   cluster's time
 /// @param otherwise what the student reads when it does not hold; empty if the fact has no such
 ///   text
+/// @param references the phrases of that text that refer to the stage
 public record FactResult(
         Expectation fact,
         boolean reached,
         boolean holds,
         String found,
         long afterMs,
-        String otherwise) {
+        String otherwise,
+        List<Reference> references) {
+    /// For a text without references.
+    public FactResult(
+            Expectation fact,
+            boolean reached,
+            boolean holds,
+            String found,
+            long afterMs,
+            String otherwise) {
+        this(fact, reached, holds, found, afterMs, otherwise, List.of());
+    }
+
+    /// @param state the one that decides the fact
+    public static FactResult of(Expectation fact, ExpressionEvaluator state, long afterMs) {
+        boolean holds = state.holds(fact.condition().expression());
+        return new FactResult(
+                fact,
+                true,
+                holds,
+                state.found(fact.condition().expression()),
+                afterMs,
+                holds ? "" : fact.otherwise(state),
+                holds ? List.of() : fact.references(state));
+    }
+
     public static FactResult notReached(Expectation fact) {
         return new FactResult(fact, false, false, "the lesson did not get this far", 0, "");
     }

@@ -257,9 +257,21 @@ public record Lesson(
 
     /// Whether one of its texts refers to the stage.
     public boolean hasReferences() {
-        return chapters.stream()
-                .flatMap(chapter -> chapter.steps.stream())
-                .anyMatch(step -> !step.guidance.references().isEmpty());
+        return !referencesOfResults().isEmpty()
+                || chapters.stream()
+                        .flatMap(chapter -> chapter.steps.stream())
+                        .anyMatch(step -> !step.guidance.references().isEmpty());
+    }
+
+    /// Those of the texts that explain why a challenge is passed or failed; none for a lesson of
+    /// steps.
+    public List<Reference> referencesOfResults() {
+        List<Reference> all = new ArrayList<>();
+        if (challenge != null) {
+            facts().forEach(fact -> all.addAll(fact.references()));
+            all.addAll(challenge.references());
+        }
+        return all;
     }
 
     /// What the student can try after the last step.

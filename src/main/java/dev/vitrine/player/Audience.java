@@ -58,7 +58,8 @@ public interface Audience {
     default void onLook(ViewDirective.Resolved directive) {}
 
     /// What the step's texts refer to, with the present values. It is called before the narration,
-    /// and again before the explanation. A step without references does not call it.
+    /// and again before the explanation. A step without references does not call it. After the test
+    /// of a challenge it gets those of the texts that explain the result.
     default void onReferences(List<Reference> references) {}
 
     /// One or two sentences, before the step acts.

@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.challenge.Activity;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
@@ -151,8 +152,15 @@ final class ChallengeRun {
         stopped = List.of();
     }
 
-    /// The test is over, and the student may try everything.
-    void end() {
+    /// The test is over, and the student may try everything. The audience gets the references of
+    /// the texts that explain the result.
+    void end(Outcome outcome, Audience audience) {
         executor.setLimits(_ -> {});
+        audience.onReferences(
+                outcome.passed()
+                        ? challenge.references(observer.facts())
+                        : outcome.wrong().stream()
+                                .flatMap(each -> each.references().stream())
+                                .toList());
     }
 }

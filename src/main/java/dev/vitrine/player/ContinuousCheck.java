@@ -2,6 +2,7 @@ package dev.vitrine.player;
 
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.expression.EvaluationInput;
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.ExpressionEvaluator;
@@ -11,6 +12,7 @@ import dev.vitrine.workload.Ledger;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -26,6 +28,7 @@ public final class ContinuousCheck implements Consumer<Snapshot> {
     private boolean wasTrue;
     private String lastFound = "";
     private String otherwise = "";
+    private List<Reference> references = List.of();
 
     public ContinuousCheck(Expectation fact, Ledger ledger, Map<String, Value> named) {
         this.fact = fact;
@@ -53,6 +56,7 @@ public final class ContinuousCheck implements Consumer<Snapshot> {
         if (wrong) {
             violation = lastFound;
             otherwise = fact.otherwise(evaluator);
+            references = fact.references(evaluator);
         }
     }
 
@@ -63,6 +67,6 @@ public final class ContinuousCheck implements Consumer<Snapshot> {
     public FactResult result(long afterMs) {
         return violation == null
                 ? new FactResult(fact, true, wasTrue || isNever(), lastFound, afterMs, "")
-                : new FactResult(fact, true, false, violation, afterMs, otherwise);
+                : new FactResult(fact, true, false, violation, afterMs, otherwise, references);
     }
 }

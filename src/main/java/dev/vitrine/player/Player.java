@@ -201,9 +201,6 @@ public final class Player implements AutoCloseable {
             }
             broken = String.valueOf(e.getMessage());
         }
-        if (challenge != null) {
-            challenge.end();
-        }
         addNotReached();
         Outcome outcome =
                 new Outcome(
@@ -214,6 +211,9 @@ public final class Player implements AutoCloseable {
                         broken,
                         observer.uncausedFailures(),
                         cluster.clock().nowMs() - beganMs);
+        if (challenge != null) {
+            challenge.end(outcome, audience);
+        }
         audience.onEnd(outcome);
         return outcome;
     }
@@ -461,14 +461,7 @@ public final class Player implements AutoCloseable {
                 fact.when() == When.EVENTUALLY
                         ? observer.awaitTrue(condition, Math.min(fact.withinMs(), msMax), preview)
                         : observer.awaitReadable(condition);
-        boolean holds = decided.holds(condition);
-        return new FactResult(
-                fact,
-                true,
-                holds,
-                decided.found(condition),
-                sinceMs(beganMs),
-                holds ? "" : fact.otherwise(decided));
+        return FactResult.of(fact, decided, sinceMs(beganMs));
     }
 
     /// Runs an action and waits until it has taken effect. Does nothing if the effect is already

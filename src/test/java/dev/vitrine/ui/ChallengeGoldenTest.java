@@ -71,7 +71,7 @@ final class ChallengeGoldenTest {
                         false,
                         "",
                         0,
-                        "5 of 15 payments are lost: the leader died before a follower had them."));
+                        "2 of 5 payments are lost: the leader died before a follower had them."));
         challenge.show(new FactResult(facts.getLast(), true, true, "", 0, ""));
         challenge.showHint();
         challenge.stateProperty().set(State.FAILED);

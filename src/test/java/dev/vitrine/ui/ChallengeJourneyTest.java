@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
@@ -49,8 +50,12 @@ final class ChallengeJourneyTest {
             awaitState(challenge, State.FAILED);
             assertThat(text(open, "#found-1-3-1"))
                     .isEqualTo(
-                            "5 of 15 payments are lost: the leader died before a follower had"
+                            "2 of 5 payments are lost: the leader died before a follower had"
                                     + " them.");
+            assertThat(text(open, "#test-verdict")).isEqualTo("✗ Test failed");
+            assertThat(Fx.on(() -> open.window().lesson().shownReferences()))
+                    .extracting(Reference::address)
+                    .containsExactly("lost");
             assertThat(isDone(open, file)).isFalse();
 
             choose(open, "#change-payments-min-insync-replicas", "2", false);
@@ -60,6 +65,7 @@ final class ChallengeJourneyTest {
             Await.until("the change", () -> "all".equals(values(challenge).get("shop acks")));
             open.press("#main-button");
             awaitState(challenge, State.PASSED);
+            assertThat(text(open, "#test-verdict")).isEqualTo("✓ Test passed");
             assertThat(isDone(open, file)).isTrue();
 
             Path run = folder.resolve("proof.vitrine");

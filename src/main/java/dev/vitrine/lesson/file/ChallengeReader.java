@@ -37,6 +37,12 @@ final class ChallengeReader {
     private final SymbolTable symbols;
     private final Topology topology;
 
+    /// The number of partitions of each topic that is there before the test.
+    private final Map<String, Integer> topics;
+
+    /// The groups that are there before the test.
+    private final List<String> groups;
+
     /// The settings that were read, by their keys.
     private final Map<String, ChangeableSetting> mayChange = new LinkedHashMap<>();
 
@@ -44,14 +50,20 @@ final class ChallengeReader {
         this.source = source;
         this.symbols = symbols;
         this.topology = topology;
+        this.topics = new LinkedHashMap<>(symbols.partitions());
+        this.groups = List.copyOf(symbols.groups());
     }
 
-    Challenge challenge(SchemaFields fields) {
+    /// After [#test], because a text can refer to what the test starts.
+    Challenge challenge(SchemaFields fields, StepReader steps) {
+        ReferenceReader marked = steps.referenceReader();
+        String success = marked.text(fields, "success", true);
         return new Challenge(
                 fields.parts("mayChange", this::setting),
                 fields.texts("hints"),
                 fields.has("solution") ? solution(fields) : Map.of(),
-                fields.text("success"));
+                success,
+                marked.references());
     }
 
     // ---- what may be changed -------------------------------------------------------------------
@@ -90,20 +102,19 @@ final class ChallengeReader {
                     topology.clients().consumers().stream()
                             .map(each -> each.plan().name())
                             .toList();
-            case TOPIC -> symbols.partitions().keySet();
+            case TOPIC -> topics.keySet();
             case PARTITION -> partitions();
-            case GROUP -> symbols.groups();
+            case GROUP -> groups;
         };
     }
 
     private List<String> partitions() {
         List<String> all = new ArrayList<>();
-        symbols.partitions()
-                .forEach((topic, count) -> {
-                    for (int number = 0; number < count; number++) {
-                        all.add(topic + "-" + number);
-                    }
-                });
+        topics.forEach((topic, count) -> {
+            for (int number = 0; number < count; number++) {
+                all.add(topic + "-" + number);
+            }
+        });
         return all;
     }
 

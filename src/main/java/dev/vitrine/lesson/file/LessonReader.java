@@ -78,8 +78,8 @@ public final class LessonReader {
         Challenge challenge = null;
         if (fields.has("challenge")) {
             ChallengeReader reader = new ChallengeReader(source, symbols, topology);
-            challenge = reader.challenge(fields.part("challenge"));
             chapters = List.of(reader.test(fields.part("challenge"), actions, steps));
+            challenge = reader.challenge(fields.part("challenge"), steps);
         } else {
             fields.list("chapters").forEach(each -> actions.collectNames(each.itemsOf("steps")));
             int last = fields.list("chapters").size();

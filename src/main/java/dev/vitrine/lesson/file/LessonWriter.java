@@ -113,7 +113,7 @@ public final class LessonWriter {
         json.put("about", test.title());
         json.parts("test", test.steps(), (part, step) -> write(part.as(LessonSchema.STEP), step));
         json.put("solution", challenge.solution());
-        json.put("success", challenge.success());
+        json.put("success", Reference.marked(challenge.success(), challenge.references()));
     }
 
     private static void write(FieldWriter json, ChangeableSetting setting) {
@@ -196,7 +196,7 @@ public final class LessonWriter {
         json.put("fact", fact.text());
         json.put(fact.when().word(), fact.condition().toString());
         json.put("withinMs", fact.withinMs());
-        json.put("otherwise", fact.otherwise());
+        json.put("otherwise", Reference.marked(fact.otherwise(), fact.references()));
     }
 
     private static void write(FieldWriter json, Question question) {

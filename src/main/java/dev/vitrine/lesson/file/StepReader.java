@@ -62,7 +62,7 @@ final class StepReader {
         }
         List<Wait> waits = fields.parts("wait", this::waitFor);
         // The texts can refer to the clients and topics that the actions start.
-        ReferenceReader marked = new ReferenceReader(source, directives, warnings);
+        ReferenceReader marked = referenceReader();
         String narration = marked.text(fields, "narrate", false);
         if (question != null) {
             question = question.withText(marked.text(fields.part("ask"), "question", false));
@@ -78,7 +78,7 @@ final class StepReader {
         // Last, because only the text of the controls can name what they start.
         List<Control> controls =
                 new ControlReader(actions, this::lets, this::condition).controls(fields);
-        ReferenceReader tried = new ReferenceReader(source, directives, warnings);
+        ReferenceReader tried = referenceReader();
         String variation = tried.text(fields, "tryThis", true);
         return new Step(
                 narration,
@@ -101,6 +101,11 @@ final class StepReader {
                         values,
                         marked.references(),
                         new Trial(controls, tried.references())));
+    }
+
+    /// For texts that can name everything that the steps so far have started.
+    ReferenceReader referenceReader() {
+        return new ReferenceReader(source, directives, warnings);
     }
 
     static List<Term> terms(SchemaFields fields, String name) {
@@ -171,16 +176,19 @@ final class StepReader {
                     "this condition has to read the logs, which always and never cannot do; use"
                             + " eventually or now");
         }
+        ReferenceReader marked = referenceReader();
+        String otherwise = marked.text(fields, "otherwise", true);
         return new Expectation(
                 id,
                 fields.text("fact"),
                 When.called(when),
                 condition,
                 fields.integer("withinMs"),
-                fields.text("otherwise"),
+                otherwise,
                 fields.has("otherwise")
                         ? texts.read(List.of(fields.string("otherwise")), symbols)
-                        : Map.of());
+                        : Map.of(),
+                marked.references());
     }
 
     private ParsedExpression condition(SchemaFields fields, String name) {

@@ -9,6 +9,7 @@ import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.ForwardingAudience;
@@ -122,6 +123,13 @@ final class ChallengePlay extends ForwardingAudience {
     @Override
     public void awaitContinue() {}
 
+    /// The sentence before keeps its colours until the picture has caught up.
+    @Override
+    public void onReferences(List<Reference> references) {
+        lesson.awaitPicture();
+        lesson.onReferences(references);
+    }
+
     /// The picture is late. It must not show an event after its sentence.
     @Override
     public void onNarration(String words) {
@@ -162,15 +170,9 @@ final class ChallengePlay extends ForwardingAudience {
     @Override
     public void onEnd(Outcome outcome) {
         lesson.show(() -> {
-            challenge.eventProperty().set("");
-            if (!outcome.broken().isEmpty()) {
-                challenge.eventProperty().set(say("The test has no result: %s.", outcome.broken()));
-                challenge.stateProperty().set(State.BROKEN);
-            } else if (outcome.passed()) {
-                challenge.stateProperty().set(State.PASSED);
+            challenge.end(outcome);
+            if (outcome.passed()) {
                 model.finish();
-            } else {
-                challenge.stateProperty().set(State.FAILED);
             }
         });
     }

@@ -143,6 +143,8 @@ public final class LessonLayout {
                         model.stepProperty(),
                         model.references().allProperty(),
                         model.references().litProperty(),
+                        model.lessonProperty(),
+                        model.challenge().stateProperty(),
                         model.languageProperty())) {
             each.addListener(changed -> showOptions());
         }
@@ -297,7 +299,7 @@ public final class LessonLayout {
                         turn == null ? List.of() : turn.due(),
                         StepPosition.shownIn(model).map(Step::actions).orElse(List.of()),
                         model.references().allProperty().get(),
-                        model.references().litProperty().get(),
+                        lights.lit(),
                         StageAnswers.of(
                                 model.questionProperty().get(), model.selectedProperty().get())));
         layout.setNeeds(StepPosition.needsIn(model).orElse(null));

@@ -3,12 +3,15 @@ package dev.vitrine.ui.course;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.ReferenceModel;
 import dev.vitrine.ui.stage.NamedElements;
 import dev.vitrine.ui.theme.Ink;
 
 import javafx.scene.input.MouseEvent;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +39,15 @@ final class ReferenceLights {
                 .set(
                         NamedElements.at(
                                 event.getX(), event.getY(), lesson.shownReferences(), elements));
+    }
+
+    /// The reference that the mouse is on. Without one, a failed test lights its first reference.
+    @Nullable Reference lit() {
+        boolean hasFailed = lesson.challenge().stateProperty().get() == State.FAILED;
+        Reference pointed = references.litProperty().get();
+        return pointed == null && hasFailed && lesson.challenge().hasVerdict()
+                ? lesson.shownReferences().stream().findFirst().orElse(null)
+                : pointed;
     }
 
     /// The stage was drawn again. A phrase keeps its colour while its element is missing.

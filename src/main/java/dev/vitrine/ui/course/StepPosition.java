@@ -37,9 +37,12 @@ record StepPosition(int chapter, int step) {
     }
 
     /// What the step that a model shows needs on the stage; empty if it has no references, or the
-    /// lesson is over.
+    /// lesson is over. A challenge needs the same all the time.
     static Optional<StepNeeds> needsIn(LessonModel model) {
         Lesson lesson = model.lessonProperty().get();
+        if (lesson != null && lesson.isChallenge() && lesson.hasReferences()) {
+            return Optional.of(StepNeeds.ofChallenge(lesson));
+        }
         if (lesson != null && lesson.hasReferences() && model.trial().isShown()) {
             Chapter last = lesson.chapters().getLast();
             return Optional.of(StepNeeds.of(last, last.steps().size() - 1).with(lesson.trial()));

@@ -33,6 +33,7 @@ import java.util.Set;
 /// the button that runs the test.
 final class ChallengeStrip extends Strip {
     private static final double LINE_GAP = 8;
+    private static final double FOUND_GAP = 3;
     private static final double BUTTON_GAP = 12;
 
     private final ChallengeModel challenge;
@@ -83,8 +84,10 @@ final class ChallengeStrip extends Strip {
         Set<Term> linked = EnumSet.noneOf(Term.class);
         List<Node> parts = new ArrayList<>();
         parts.add(glossary.text(sentence(lesson, now, state), LessonStyles.GOAL, "goal", linked));
-        String about = lesson.chapters().getFirst().title();
-        parts.add(glossary.text(about, LessonStyles.HINT, "about-test", linked));
+        if (!challenge.hasVerdict()) {
+            String about = lesson.chapters().getFirst().title();
+            parts.add(glossary.text(about, LessonStyles.HINT, "about-test", linked));
+        }
         challenge.results().forEach(each -> parts.add(row(each)));
         int hint = challenge.hintProperty().get();
         if (hint > 0 && state != State.PASSED) {
@@ -110,11 +113,12 @@ final class ChallengeStrip extends Strip {
         return switch (state) {
             case STARTING, CHANGING, TESTING -> lesson.summary();
             case FAILED, BROKEN -> say("The cluster does not pass the test yet.");
-            case PASSED -> (say("The cluster passes the test.") + " " + now.success()).strip();
+            case PASSED ->
+                    now.success().isEmpty() ? say("The cluster passes the test.") : now.success();
         };
     }
 
-    private static Node row(Result result) {
+    private Node row(Result result) {
         String sign =
                 switch (result.verdict()) {
                     case OPEN, SO_FAR -> "○";
@@ -130,11 +134,12 @@ final class ChallengeStrip extends Strip {
                             case HOLDS -> LessonStyles.RIGHT;
                             case FAILS -> LessonStyles.WRONG;
                         });
-        VBox words = new VBox(PanelParts.text(result.text(), LessonStyles.FACT));
+        VBox words = new VBox(FOUND_GAP, PanelParts.text(result.text(), LessonStyles.FACT));
         if (!result.found().isEmpty()) {
-            Label found = PanelParts.text(result.found(), LessonStyles.WRONG);
-            found.setId("found-" + result.id().replace('.', '-'));
-            words.getChildren().add(found);
+            String id = "found-" + result.id().replace('.', '-');
+            Set<Term> unlinked = EnumSet.allOf(Term.class);
+            words.getChildren()
+                    .add(glossary.text(result.found(), LessonStyles.WRONG, id, unlinked));
         }
         HBox.setHgrow(words, Priority.ALWAYS);
         return new HBox(10, mark, words);
@@ -142,6 +147,9 @@ final class ChallengeStrip extends Strip {
 
     private String spoken(List<Node> parts) {
         List<String> lines = new ArrayList<>();
+        if (challenge.stateProperty().get() == State.PASSED) {
+            lines.add(say("Test passed") + ".");
+        }
         for (Node part : parts) {
             if (part instanceof LinkedText words) {
                 lines.add(words.getText());

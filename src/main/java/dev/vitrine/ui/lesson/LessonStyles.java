@@ -36,6 +36,7 @@ public final class LessonStyles {
     static final String FACT = "v-test-fact";
     static final String SECOND = "v-second-button";
     static final String CHOICES = "v-choices";
+    static final String VERDICT = "v-test-verdict";
 
     /// On the lesson view while a speaker shows it to a class.
     static final String LECTURE = "v-lecture";

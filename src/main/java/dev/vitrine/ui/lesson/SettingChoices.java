@@ -14,26 +14,33 @@ import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 
 import javafx.beans.Observable;
+import javafx.css.PseudoClass;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
 /// What the student may change in a challenge: a card for each producer, consumer, topic and so on,
-/// with the values to choose from.
+/// with the values to choose from. After the test, its verdict is above the cards.
 final class SettingChoices extends VBox {
     private static final double WIDTH = 250;
     private static final double CARD_GAP = 12;
+    private static final PseudoClass PASSED = PseudoClass.getPseudoClass("passed");
 
     private final ChallengeModel challenge;
     private final BiConsumer<ChangeableSetting, String> change;
     private final Map<ChangeableSetting, ComboBox<String>> choices = new LinkedHashMap<>();
+    private final Label verdict = new Label();
+
+    /// The line "You may change:" of each card. The verdict needs their room.
+    private final List<Label> invitations = new ArrayList<>();
 
     /// Whether the values are being filled in, which is no choice of the student.
     private boolean fills;
@@ -47,16 +54,22 @@ final class SettingChoices extends VBox {
         getStyleClass().add(LessonStyles.CHOICES);
         setMinWidth(WIDTH);
         setPrefWidth(WIDTH);
+        verdict.setId("test-verdict");
+        verdict.getStyleClass().add(LessonStyles.VERDICT);
+        verdict.setMaxWidth(Double.MAX_VALUE);
+        verdict.setMinHeight(Region.USE_PREF_SIZE);
+        verdict.managedProperty().bind(verdict.visibleProperty());
         for (Observable each : List.of(model.languageProperty(), challenge.lessonProperty())) {
             each.addListener(changed -> arrange());
         }
         challenge.valuesProperty().addListener(changed -> showValues());
-        challenge.stateProperty().subscribe(state -> setDisable(state != State.CHANGING));
+        challenge.stateProperty().subscribe(this::showState);
         arrange();
     }
 
     private void arrange() {
         choices.clear();
+        invitations.clear();
         Challenge now = challenge.challenge();
         setVisible(now != null);
         setManaged(now != null);
@@ -68,7 +81,21 @@ final class SettingChoices extends VBox {
                     .add(row(each));
         }
         getChildren().setAll(cards.values());
+        getChildren().addFirst(verdict);
         showValues();
+        showState(challenge.stateProperty().get());
+    }
+
+    private void showState(State state) {
+        boolean isPassed = state == State.PASSED;
+        choices.values().forEach(choice -> choice.setDisable(state != State.CHANGING));
+        verdict.setText(isPassed ? "✓ " + say("Test passed") : "✗ " + say("Test failed"));
+        verdict.pseudoClassStateChanged(PASSED, isPassed);
+        verdict.setVisible(challenge.hasVerdict());
+        for (Label each : invitations) {
+            each.setVisible(!challenge.hasVerdict());
+            each.setManaged(each.isVisible());
+        }
     }
 
     /// The controls stay, so that none of them loses the focus.
@@ -89,6 +116,7 @@ final class SettingChoices extends VBox {
         Label title = new Label(say(phrase(first.owner()), first.name()));
         title.getStyleClass().add(Styles.STRONG);
         Label may = PanelParts.text(say("You may change:"), Styles.MUTED);
+        invitations.add(may);
         VBox card = new VBox(6, title, may);
         card.getStyleClass().add(Styles.BOX);
         return card;

@@ -1,9 +1,12 @@
 package dev.vitrine.ui.model;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Outcome;
 import dev.vitrine.ui.model.LessonModel.Verdict;
 
 import javafx.beans.property.IntegerProperty;
@@ -104,6 +107,23 @@ public final class ChallengeModel {
                                         ? result.found()
                                         : result.otherwise())
                         : each);
+    }
+
+    /// The test is over.
+    public void end(Outcome outcome) {
+        if (outcome.broken().isEmpty()) {
+            event.set("");
+            state.set(outcome.passed() ? State.PASSED : State.FAILED);
+        } else {
+            event.set(say("The test has no result: %s.", outcome.broken()));
+            state.set(State.BROKEN);
+        }
+    }
+
+    /// Whether a challenge is shown, and its test is passed or failed.
+    public boolean hasVerdict() {
+        State now = state.get();
+        return lesson.get() != null && (now == State.PASSED || now == State.FAILED);
     }
 
     /// Shows the next hint; after the last one the first.

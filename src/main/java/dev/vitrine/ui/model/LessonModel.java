@@ -236,6 +236,11 @@ public final class LessonModel {
 
     /// The references whose text the student reads now.
     public List<Reference> shownReferences() {
+        if (challenge.challenge() != null) {
+            return challenge.hasVerdict()
+                    ? references.allProperty().get()
+                    : references.in(challenge.eventProperty().get());
+        }
         String result = trial.isShown() ? trial.offerProperty().get().text() : explanation.get();
         if (!result.isEmpty()) {
             return references.in(result);

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// What a producer goes by when it sends: the leader that it believes in, or the partition of each
 /// key.
@@ -107,11 +108,25 @@ record ProducerNote(
             return List.of();
         }
         if (stored.getLast().key() != null) {
-            return keys(stored);
+            return ignoresKeys(stored) ? List.of() : keys(stored);
         }
         boolean isSubject =
                 content.options().refersTo(Sign.NOTE, new Subject.OfClient(producer.name()));
         return isSubject && setting("bytes", 0) > 0 ? gauges(stored) : stretches(stored);
+    }
+
+    /// Whether the records went to the partitions in turn, also those with the same key.
+    private static boolean ignoresKeys(List<RecordFate> stored) {
+        int partitions = stored.stream().mapToInt(RecordFate::partition).max().orElse(0) + 1;
+        boolean takesTurns =
+                IntStream.range(1, stored.size())
+                        .allMatch(i ->
+                                stored.get(i).partition()
+                                        == (stored.get(i - 1).partition() + 1) % partitions);
+        long keys = stored.stream().map(RecordFate::key).distinct().count();
+        long places =
+                stored.stream().map(each -> each.partition() + " " + each.key()).distinct().count();
+        return takesTurns && places > keys;
     }
 
     private long setting(String name, long otherwise) {

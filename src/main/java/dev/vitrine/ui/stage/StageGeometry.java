@@ -166,7 +166,10 @@ record StageGeometry(
             left = 0;
             gapLeft = load.brokers() > 1 ? gapLeft : 0;
         }
-        if (!load.sides().hasRight()) {
+        if (!load.sides().hasRight() && many && gapMin > 0) {
+            // The cards lie side by side, so the lanes get the room at the right.
+            right = 0;
+        } else if (!load.sides().hasRight()) {
             gapRight = load.brokers() > 1 ? Math.min(BESIDE_BROKERS, gapRight + right / 2) : 0;
             gapRight = Math.round(gapRight);
             right = 0;

@@ -53,6 +53,15 @@ public record StepNeeds(
                 steps.stream().anyMatch(StepNeeds::hasLanes));
     }
 
+    /// A challenge keeps all topics and clients, because each of them may explain its result.
+    public static StepNeeds ofChallenge(Lesson lesson) {
+        boolean hasLanes =
+                lesson.chapters().getFirst().steps().stream().anyMatch(StepNeeds::hasLanes)
+                        || lesson.referencesOfResults().stream()
+                                .anyMatch(each -> each.sign() == Sign.ANSWER);
+        return new StepNeeds(List.of(), Set.of(), Set.of(), true, hasLanes);
+    }
+
     /// These needs of a last step, with those of what the student tries after it.
     public StepNeeds with(Trial trial) {
         Set<Subject> more = new HashSet<>(now);

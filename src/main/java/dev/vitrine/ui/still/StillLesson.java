@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
@@ -38,8 +39,10 @@ import java.util.concurrent.CompletableFuture;
 /// | `2.3-before` | the sentence, or the turn, before the step acts |
 /// | `2.3` | the result |
 /// | `try` | the result of the lesson's controls, if the player has pressed them |
+/// | `end` | a challenge after its test |
 public abstract class StillLesson extends ForwardingAudience implements AutoCloseable {
     static final String TRIED = "try";
+    private static final String END = "end";
 
     private final Audience next;
     private final boolean isChallenge;
@@ -238,6 +241,15 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
         });
         look(last.guidance());
         take(TRIED);
+    }
+
+    @Override
+    public void onEnd(Outcome outcome) {
+        super.onEnd(outcome);
+        if (isChallenge && outcome.broken().isEmpty()) {
+            play.show(() -> model.challenge().end(outcome));
+            take(END);
+        }
     }
 
     @Override

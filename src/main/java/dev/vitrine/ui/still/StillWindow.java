@@ -90,6 +90,8 @@ final class StillWindow implements AutoCloseable {
 
     Screenshot picture(String name) {
         stage().repaint();
+        // A scroll pane keeps a picture of its content, and only a window on a screen renews it.
+        window.scene().getRoot().lookupAll(".viewport").forEach(each -> each.setCache(false));
         return new Screenshot(
                 name, Picture.pixels(window.scene().snapshot(null)), varies ? stageArea() : null);
     }

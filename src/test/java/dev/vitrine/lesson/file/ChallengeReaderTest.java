@@ -8,6 +8,7 @@ import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.ChangeableSetting.Owner;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.json.LessonFileException;
 
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,23 @@ final class ChallengeReaderTest {
                 .isThrownBy(() -> LessonReader.read("small.json", SMALL.replace(before, after)))
                 .withMessageMatching("(?s)small\\.json:\\d+:\\d+: .*")
                 .withMessageContaining(message);
+    }
+
+    @Test
+    void textsOfTheResultCanReferToTheStage() {
+        String text =
+                SMALL.replace("\"{changes}\"", "\"{changes} are [lost](lost).\"")
+                        .replace(
+                                "\"about\"", "\"success\": \"The [shop](shop) waits.\", \"about\"");
+        Lesson lesson = LessonReader.read("small.json", text);
+
+        assertThat(lesson.hasReferences()).isTrue();
+        assertThat(lesson.referencesOfResults())
+                .extracting(Reference::text, Reference::address)
+                .containsExactly(
+                        tuple("{changes} are lost.", "lost"), tuple("The shop waits.", "shop"));
+        assertThat(challenge(text).success()).isEqualTo("The shop waits.");
+        assertThat(LessonReader.read("small.json", LessonWriter.write(lesson))).isEqualTo(lesson);
     }
 
     @Test

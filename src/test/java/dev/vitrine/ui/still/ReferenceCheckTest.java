@@ -2,8 +2,11 @@ package dev.vitrine.ui.still;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.EventHub;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// The stage shows what the texts of the shipped lessons refer to. `-Dlessons=epochs,racks` selects
@@ -65,17 +69,53 @@ final class ReferenceCheckTest {
     }
 
     private static List<List<String>> addresses(Lesson lesson) {
-        return lesson.chapters().stream()
-                .flatMap(chapter -> chapter.steps().stream())
-                .map(step ->
-                        step.guidance().references().stream()
+        Stream<List<Reference>> ofSteps =
+                lesson.chapters().stream()
+                        .flatMap(chapter -> chapter.steps().stream())
+                        .map(step -> step.guidance().references());
+        return Stream.concat(ofSteps, Stream.of(lesson.referencesOfResults()))
+                .map(references ->
+                        references.stream()
                                 .map(each -> each.isResult() + " " + each.address())
                                 .sorted()
                                 .toList())
                 .toList();
     }
 
+    /// A challenge that the student has not changed.
+    @TestFactory
+    Stream<DynamicTest> stageShowsWhyATestFails() {
+        LessonLibrary library = new LessonLibrary(SCENARIOS, "de");
+        return lessons(library)
+                .filter(Lesson::isChallenge)
+                .map(lesson ->
+                        DynamicTest.dynamicTest(lesson.id(), () -> checkFailure(lesson, library)));
+    }
+
+    private static void checkFailure(Lesson lesson, LessonLibrary library)
+            throws InterruptedException {
+        Audience changesNothing =
+                new Audience() {
+                    @Override
+                    public Map<String, String> awaitChanges(Challenge of, ChallengeSettings may) {
+                        return Map.of();
+                    }
+                };
+        assertThat(play(lesson, library, changesNothing).wrong())
+                .isNotEmpty()
+                .allSatisfy(result ->
+                        assertThat(result.references())
+                                .isNotEmpty()
+                                .allMatch(each -> each.text().equals(result.otherwise())));
+    }
+
     private static void check(Lesson lesson, LessonLibrary library) throws InterruptedException {
+        assertThat(play(lesson, library, new Audience() {}).wrong()).isEmpty();
+    }
+
+    /// Fails if the stage does not show a reference.
+    private static Outcome play(Lesson lesson, LessonLibrary library, Audience student)
+            throws InterruptedException {
         HeadlessDrawing.start();
         List<String> unseen = new ArrayList<>();
         EventHub hub = new EventHub();
@@ -83,11 +123,10 @@ final class ReferenceCheckTest {
                 Player player =
                         Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
             player.setHurrying(true);
-            Outcome outcome =
-                    ReferenceCheck.play(player, new Audience() {}, feed, library, unseen::add);
+            Outcome outcome = ReferenceCheck.play(player, student, feed, library, unseen::add);
             assertThat(outcome.broken()).isEmpty();
-            assertThat(outcome.wrong()).isEmpty();
+            assertThat(unseen).isEmpty();
+            return outcome;
         }
-        assertThat(unseen).isEmpty();
     }
 }
