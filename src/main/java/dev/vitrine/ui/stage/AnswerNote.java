@@ -61,6 +61,11 @@ final class AnswerNote {
         about.add(new Subject.OfClient(producer.name()));
         Shape.Wire first = wires.getFirst();
         boolean isStored = !waits && !getsNone;
+        if (isStored
+                && wouldBeRefused(content, producer)
+                && !content.options().refersTo(Sign.ANSWER, about.getLast())) {
+            return;
+        }
         String text =
                 getsNone ? say("wants no answer") : waits ? say("no answer yet") : say("stored");
         double room = lines.leftGap() - 2 * AIR;
@@ -87,6 +92,14 @@ final class AnswerNote {
                 return;
             }
         }
+    }
+
+    /// Beside too few in-sync replicas an old "stored" would look like the answer of now.
+    private static boolean wouldBeRefused(StageContent content, ClientView producer) {
+        return !"1".equals(producer.settings().get("acks"))
+                && content.partitions().stream()
+                        .filter(each -> each.id().topic().equals(producer.topic()))
+                        .anyMatch(each -> new Replication(content, each).hasTooFew());
     }
 
     /// The line goes to the leader, so it must not show the answer of another broker.

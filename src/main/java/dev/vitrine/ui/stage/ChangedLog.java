@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Subject;
@@ -12,6 +13,7 @@ import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.ShownConsumer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +40,23 @@ record ChangedLog(DrawingBuilder drawing, StageContent content, StageClient clie
         boolean gaveUp = view.exception().equals(EXCEPTION);
         List<CardPart> lines =
                 gaveUp
-                        ? words(say("the log has changed: it gave up"), Ink.DANGER_TEXT)
+                        ? gaveUp(view)
                         : wentBack(source.newest(client.name(), consumed.consumed(), RECORDS_MAX));
         Ink ink = gaveUp ? Ink.DANGER_TEXT : Ink.WARNING_TEXT;
         SignMeaning meaning = SignMeaning.of(Sign.CHANGED_LOG, ink, subject);
         return lines.isEmpty()
                 ? List.of()
                 : List.of(new CardNote("changed-log-" + client.name(), lines, false, meaning));
+    }
+
+    private List<CardPart> gaveUp(ClientView view) {
+        List<CardPart> lines = new ArrayList<>();
+        if (content.options().explains(Term.AUTO_OFFSET_RESET)) {
+            String reset = new ShownConsumer(view.settings()).reset();
+            lines.addAll(words(ShownConsumer.RESET + "=" + reset, Ink.TEXT));
+        }
+        lines.addAll(words(say("the log has changed: it gave up"), Ink.DANGER_TEXT));
+        return lines;
     }
 
     /// A new record at an offset that it has passed shows that the log has changed.

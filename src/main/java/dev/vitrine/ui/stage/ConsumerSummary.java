@@ -220,6 +220,16 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         GroupView group = consumer.group();
         if (group == null || group.members().size() <= 1) {
             long stored = stored();
+            // Both copies of a record that is stored twice count as one, so "7 of 8" may be all.
+            if (consumed != null
+                    && read < stored
+                    && consumed.consumed() == stored
+                    && !content.options().showsInternals()) {
+                String again = grouped(consumed.duplicates());
+                return List.of(
+                        say("has read %s, and %s again", number, again),
+                        say("has read %s", number));
+            }
             if (stored >= read) {
                 String all = grouped(stored);
                 return List.of(say("has read %s of %s", number, all), say("%s of %s", number, all));

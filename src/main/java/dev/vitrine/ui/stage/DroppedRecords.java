@@ -51,8 +51,12 @@ record DroppedRecords(LogSigns signs) {
             return;
         }
         boolean isNamed = signs.replication().isNamed(Sign.DELETED, signs.log().node());
-        Ink ink = ghost.lost().isEmpty() && !isNamed ? Ink.MUTED : Ink.DANGER_TEXT;
-        String text = reason(ghost);
+        boolean isHarmless =
+                ghost.lost().isEmpty()
+                        && signs.replication().isNamed(Sign.UNACKNOWLEDGED, signs.log().node());
+        Ink usual = ghost.lost().isEmpty() && !isNamed ? Ink.MUTED : Ink.DANGER_TEXT;
+        Ink ink = isHarmless ? Ink.GOOD_TEXT : usual;
+        String text = isHarmless ? say("deleted, but never acknowledged") : reason(ghost);
         Optional<Box> words = below(cells, text);
         if (words.isEmpty()) {
             text = say("%s deleted", NumberFormats.grouped(range.size()));
@@ -62,6 +66,11 @@ record DroppedRecords(LogSigns signs) {
             signs.write(words.get(), text, ink);
         }
         Box box = words.map(cells::union).orElse(cells);
+        if (isHarmless) {
+            signs.sign("unacknowledged", text, box, signs.meaning(Sign.UNACKNOWLEDGED, ink));
+        } else if (isNamed && range.size() > 1 && truncation.place() != range.from()) {
+            words.ifPresent(above -> oldPlace(ghost, above, ink));
+        }
         signs.sign(
                 "deleted",
                 text,
@@ -70,6 +79,28 @@ record DroppedRecords(LogSigns signs) {
         long shift = truncation.place() - range.from();
         for (Range lost : ghost.lost()) {
             signs.cells(lost.from() + shift, lost.to() + shift).ifPresent(at -> lost(at, lost));
+        }
+    }
+
+    /// The records lie after the end of the log, so a second line says where they were.
+    private void oldPlace(Ghost ghost, Box above, Ink ink) {
+        Range range = ghost.range();
+        String first = NumberFormats.grouped(range.from());
+        String last = NumberFormats.grouped(range.to() - 1);
+        String offsets = first + "–" + last;
+        int epoch = ghost.epochAt(range.from());
+        boolean hasEpoch =
+                signs.replication().content().options().coloursEpochs()
+                        && epoch >= 0
+                        && epoch == ghost.epochAt(range.to() - 1);
+        String text =
+                hasEpoch
+                        ? say("they were at offsets %s, with epoch %s", offsets, epoch)
+                        : say("they were at offsets %s", offsets);
+        double width = signs.drawing().width(text, LogSigns.STYLE);
+        Box box = new Box(above.x(), above.bottom() + INDENT, width, above.height());
+        if (signs.room().isFree(box)) {
+            signs.write(box, text, ink);
         }
     }
 
@@ -99,6 +130,12 @@ record DroppedRecords(LogSigns signs) {
             return say(
                     "deleted: on the leader, epoch %s ends before offset %s",
                     epoch, NumberFormats.grouped(from));
+        }
+        int later = from < signs.log().logEndOffset() ? signs.log().epochAt(from) : -1;
+        if (signs.replication().content().options().coloursEpochs()
+                && epoch >= 0
+                && later > epoch) {
+            return say("deleted: epoch %s wins over epoch %s", later, epoch);
         }
         if (ghost.lost().isEmpty() && signs.log().logEndOffset() > ghost.range().from()) {
             return say("deleted: the new leader's records replace them");

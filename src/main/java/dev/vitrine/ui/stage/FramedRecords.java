@@ -42,7 +42,7 @@ record FramedRecords(LogSigns signs) {
                     Sign.UNCOMMITTED_RECORDS,
                     new Range(log.highWatermark(), end),
                     Ink.WARNING_TEXT,
-                    say("stored, but nobody can read yet"),
+                    say("written, but nobody can read yet"),
                     say("not committed"));
         }
         frame(

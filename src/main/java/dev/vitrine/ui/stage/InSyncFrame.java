@@ -61,7 +61,7 @@ final class InSyncFrame {
             Ink ink = replication.inSyncInk();
             Tint wash = Tint.mix(ink, WASH, Ink.STAGE);
             below.add(new Shape.Plate(frame, RADIUS, wash, Tint.of(ink), EDGE, Shape.Dash.SOLID));
-            sign(above, group, frame.union(words(above, frame)));
+            sign(above, group, frame.union(words(above, frame, text(groups, group))));
         }
         if (groups.isEmpty()) {
             noMembers(above);
@@ -75,7 +75,7 @@ final class InSyncFrame {
                         .flatMap(node -> Stream.ofNullable(brokers.card(node)))
                         .findFirst()
                         .orElse(geometry.cards().getFirst());
-        Box box = words(drawing, card.inset(-padding()));
+        Box box = words(drawing, card.inset(-padding()), replication.inSyncText());
         sign(drawing, List.of(), box);
         if (replication.partition().isOffline()) {
             drawing.sign(
@@ -86,8 +86,17 @@ final class InSyncFrame {
         }
     }
 
-    private Box words(DrawingBuilder drawing, Box frame) {
-        String text = replication.inSyncText();
+    /// A count on a part of the frame would seem to count that part, so the first names the
+    /// members.
+    private String text(List<List<Integer>> groups, List<Integer> group) {
+        if (groups.size() == 1 || replication.partition().isOffline()) {
+            return replication.inSyncText();
+        }
+        return group.equals(groups.getFirst()) ? replication.membersText() : say("also in sync");
+    }
+
+    private Box words(DrawingBuilder drawing, Box frame, String whole) {
+        String text = whole;
         if (replication.partition().isOffline() && drawing.pillWidth(text) > frame.width()) {
             text = say("no leader");
         }

@@ -40,7 +40,7 @@ record LogSigns(Replication replication, LogDrawing drawn, FreeRoom room) {
         LogSigns signs = new LogSigns(new Replication(content, partition), drawn, room);
         new MissingRecords(signs).draw();
         if (detail == Detail.NAMED) {
-            if (content.options().coloursEpochs()) {
+            if (content.options().coloursEpochs() && partition.replicas().size() > 1) {
                 new EpochBands(signs).draw();
             }
             new DroppedRecords(signs).draw();

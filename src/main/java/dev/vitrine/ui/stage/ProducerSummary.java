@@ -5,6 +5,7 @@ import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Subject;
@@ -85,7 +86,11 @@ record ProducerSummary(
                         : sent + ", " + say("%s stored", grouped(results.acknowledged()));
         parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Ink.TEXT : Ink.MUTED));
         if (results.pending() > 0) {
-            String pending = say("%s waiting for an answer", grouped(results.pending()));
+            String count = grouped(results.pending());
+            String pending =
+                    isRefused()
+                            ? say("%s refused, trying again", count)
+                            : say("%s waiting for an answer", count);
             parts.addAll(lines(pending, TextStyle.STRONG, Ink.WARNING_TEXT));
         }
         if (results.failed() > 0) {
@@ -93,6 +98,18 @@ record ProducerSummary(
             parts.addAll(lines(failed, TextStyle.STRONG, Ink.DANGER_TEXT));
         }
         return parts;
+    }
+
+    /// Whether each broker that it sends to has answered that too few replicas are in sync.
+    private boolean isRefused() {
+        List<Delivery.Attempt> attempts =
+                producer.delivery().attempts().stream()
+                        .filter(each -> !each.result().isBroken())
+                        .toList();
+        return producer.isHere()
+                && !attempts.isEmpty()
+                && attempts.stream()
+                        .allMatch(each -> each.error().startsWith("NOT_ENOUGH_REPLICAS"));
     }
 
     /// At a high rate records are pending in one frame and not in the next. One line for all
@@ -131,7 +148,7 @@ record ProducerSummary(
                         case "0" -> "waits for no answer (acks=0)";
                         case "1" -> "waits for the leader only (acks=1)";
                         default ->
-                                options.explains(Term.MIN_INSYNC_REPLICAS)
+                                options.explains(Term.ISR)
                                         ? "waits for every in-sync copy (acks=all)"
                                         : "waits for every copy (acks=all)";
                     });

@@ -116,6 +116,14 @@ record Replication(StageContent content, PartitionView partition) {
                 : say("in sync: %s", listed(isr.stream().sorted().toList()));
     }
 
+    /// `in sync: 1, 3`, with the minimum once that is explained.
+    String membersText() {
+        String members = listed(partition.isr().stream().sorted().toList());
+        return explainsMinimum()
+                ? say("in sync: %s (needs %s)", members, minimum())
+                : say("in sync: %s", members);
+    }
+
     /// The replicas that could lead, while nobody does although another replica runs.
     List<Integer> awaited() {
         boolean waits =

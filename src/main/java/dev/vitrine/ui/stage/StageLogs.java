@@ -192,7 +192,10 @@ record StageLogs(
         if (node.isUp() && needsRecords && ReaderMarks.isHeldBack(log)) {
             marks.add(LogMark.LAST_STABLE_OFFSET);
         }
-        boolean byEpoch = window.detail() == Detail.NAMED && options.coloursEpochs();
+        boolean byEpoch =
+                window.detail() == Detail.NAMED
+                        && options.coloursEpochs()
+                        && partition.replicas().size() > 1;
         return new LogRow(
                 log,
                 ReplicaRole.of(node, partition),

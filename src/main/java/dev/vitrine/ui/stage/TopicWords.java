@@ -25,6 +25,7 @@ record TopicWords(CardWords words) {
                 ofTopic(topic, topic.partitions().getFirst());
             }
         }
+        content().partitions().forEach(this::empty);
         for (NodeView broker : content().brokers()) {
             Subject subject = new Subject.OfNode(broker.id());
             if (refersTo(Sign.NO_REPLICA, subject) && content().rowsOn(broker.id()).isEmpty()) {
@@ -63,7 +64,7 @@ record TopicWords(CardWords words) {
                         Sign.NEW_TOPIC,
                         Ink.GOOD_TEXT,
                         whole,
-                        say("new topic %s", topic.name()));
+                        say("new topic “%s”", topic.name()));
             }
         }
         if (refersTo(Sign.UNREAD_TOPIC, subject) && !isRead(topic)) {
@@ -83,6 +84,15 @@ record TopicWords(CardWords words) {
                 String whole = say("the only replica: nobody can use %s", first.id());
                 write(first, Sign.ONLY_REPLICA, Ink.DANGER_TEXT, whole, say("only replica"));
             }
+        }
+    }
+
+    private void empty(PartitionView partition) {
+        TopicPartition id = partition.id();
+        Subject subject = new Subject.OfPartition(id.topic(), id.partition());
+        if (partition.logEnd() == 0 && refersTo(Sign.NOTHING_MOVED, subject)) {
+            String whole = say("empty: old records do not move here");
+            write(partition, Sign.NOTHING_MOVED, Ink.ACCENT, whole, say("stays empty"));
         }
     }
 

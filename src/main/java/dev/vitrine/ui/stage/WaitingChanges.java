@@ -57,9 +57,29 @@ record WaitingChanges(CardWords words) {
                 int node = down.getFirst();
                 write(
                         partition,
-                        say("%s waits for broker %s: it stays in the ISR", partition.id(), node),
+                        say("%s waits for broker %s: still “in sync”", partition.id(), node),
                         say("waits for broker %s", node));
+            } else if (down.isEmpty() && !new Replication(content, partition).hasTooFew()) {
+                goesOn(partition);
             }
+        }
+    }
+
+    /// Says that a partition needs no change, if a text refers to that.
+    private void goesOn(PartitionView partition) {
+        TopicPartition id = partition.id();
+        Subject replica = new Subject.OfReplica(id.topic(), id.partition(), partition.leader());
+        SignMeaning meaning = SignMeaning.of(Sign.WITHOUT_CONTROLLER, Ink.GOOD_TEXT, replica);
+        if (words.content().options().refersTo(meaning)) {
+            words.atRow(
+                    partition.leader(),
+                    id,
+                    new CardWords.Pill(
+                            "goes-on-" + id,
+                            meaning,
+                            true,
+                            say("stores new records without a controller"),
+                            say("still stores")));
         }
     }
 
@@ -94,7 +114,7 @@ record WaitingChanges(CardWords words) {
         drawing.add(new Shape.Plate(box, RADIUS, on, red, 1.5, Shape.Dash.DASHED));
         double x = box.x() + PADDING;
         double width = box.width() - 2 * PADDING;
-        String what = drawing.fit(say("new topic %s", topics.getLast()), width, TextStyle.NAME);
+        String what = drawing.fit(say("new topic “%s”", topics.getLast()), width, TextStyle.NAME);
         String why = drawing.fit(say("waits: not created"), width, TextStyle.STRONG);
         drawing.label(x, y - LINE / 2, what, TextStyle.NAME, Ink.TEXT, on);
         drawing.label(x, y + LINE / 2, why, TextStyle.STRONG, INK, on);

@@ -158,7 +158,16 @@ final class ClusterSignsTest {
 
         loseMajority();
         assertThat(signs(Sign.WAITING_CHANGE))
-                .containsExactly("new topic returns", "no majority: orders-0 gets no new leader");
+                .containsExactly("new topic “returns”", "no majority: orders-0 gets no new leader");
+    }
+
+    @Test
+    void leaderStoresWithoutAControllerOnlyWhileTheMajorityIsLost() {
+        referTo(Sign.WITHOUT_CONTROLLER);
+        assertThat(signs(Sign.WITHOUT_CONTROLLER)).isEmpty();
+
+        loseMajority();
+        assertThat(signs(Sign.WITHOUT_CONTROLLER)).hasSize(1);
     }
 
     @Test

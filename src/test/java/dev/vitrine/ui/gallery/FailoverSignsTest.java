@@ -13,6 +13,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
@@ -46,7 +47,7 @@ final class FailoverSignsTest {
         script.append(1, "orders", 0, 4, 5, 0);
     }
 
-    private List<DrawnElement> elements(Sign sign) {
+    private Drawing draw(Sign sign) {
         Reference reference = new Reference("", "", "", true, "", sign, List.of(), null);
         List<Reference> references = isNamed ? List.of(reference) : List.of();
         StageLayout stage = new StageLayout();
@@ -64,7 +65,11 @@ final class FailoverSignsTest {
                         Theme.LIGHT.palette());
         Drawing drawing = Fx.on(() -> stage.draw(input, new FontMeasure()));
         assertThat(LayoutFaults.of(drawing, WIDTH, HEIGHT, 1)).isEmpty();
-        return drawing.elements().stream()
+        return drawing;
+    }
+
+    private List<DrawnElement> elements(Sign sign) {
+        return draw(sign).elements().stream()
                 .filter(each -> each.value() instanceof SignMeaning its && its.sign() == sign)
                 .toList();
     }
@@ -155,6 +160,27 @@ final class FailoverSignsTest {
         assertThat(elements(Sign.MAY_NOT_LEAD))
                 .extracting(DrawnElement::id)
                 .containsExactly("may-not-lead-2", "may-not-lead-3");
+    }
+
+    @Test
+    void frameInTwoPartsNamesItsMembersOnce() {
+        terms.add(Term.MIN_INSYNC_REPLICAS);
+        script.partition("orders", 0, List.of(1, 3), 1);
+
+        assertThat(draw(Sign.ISR).labels())
+                .extracting(Shape.Label::text)
+                .containsOnlyOnce("in sync: 1, 3 (needs 1)", "also in sync")
+                .doesNotContain("2 in sync, needs 1");
+    }
+
+    @Test
+    void onlyAnEmptyPartitionSaysThatNothingMovedThere() {
+        script.topic("returns", List.of(List.of(2)));
+
+        assertThat(signs(Sign.NOTHING_MOVED))
+                .singleElement()
+                .asString()
+                .startsWith("nothing-moved-returns-0");
     }
 
     @Test
