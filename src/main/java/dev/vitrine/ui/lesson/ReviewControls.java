@@ -69,6 +69,12 @@ final class ReviewControls extends HBox {
         arrange();
     }
 
+    /// Leaves only *Back*, for a strip that shows no step.
+    ReviewControls withoutReplay() {
+        getChildren().setAll(back);
+        return this;
+    }
+
     private void arrange() {
         back.setText("‹ " + say("Back"));
         back.getTooltip().setText(say("Show the step before (Backspace)"));

@@ -39,7 +39,11 @@ final class TrialStrip extends Strip {
         row.getStyleClass().add(LessonStyles.CONTROLS);
         row.setAlignment(Pos.CENTER_LEFT);
         VBox.setVgrow(text, Priority.ALWAYS);
-        fill(new VBox(GAP, text, row), main);
+        ReviewControls review = new ReviewControls(model, actions, this).withoutReplay();
+        review.setAlignment(Pos.CENTER_RIGHT);
+        VBox buttons = new VBox(GAP, review, main);
+        buttons.setAlignment(Pos.BOTTOM_RIGHT);
+        fill(new VBox(GAP, text, row), buttons);
         model.languageProperty().subscribe(this::arrange);
         model.glossaryProperty().subscribe(this::arrange);
         model.trial().offerProperty().subscribe(offer -> arrange());
