@@ -8,6 +8,7 @@ import java.util.Map;
 ///
 /// @param settings from [ConsumerPlan#summary]
 public record ShownConsumer(Map<String, String> settings) {
+    static final String IN_TRANSACTIONS = "in transactions";
     static final String PROCESSING = "processing";
     static final String FAILS_ON = "failsOn";
     static final String SKIPS_FAILURES = "skipsFailures";
@@ -42,5 +43,10 @@ public record ShownConsumer(Map<String, String> settings) {
     /// Empty for none.
     public String deadLetterTopic() {
         return settings.getOrDefault(DEAD_LETTER_TOPIC, "");
+    }
+
+    /// Whether its offsets are committed with the transactions of its producer.
+    public boolean commitsInTransactions() {
+        return IN_TRANSACTIONS.equals(settings.get("commit"));
     }
 }

@@ -154,9 +154,9 @@ final class EndingPage extends VBox {
         return link;
     }
 
-    /// `You said: 5. It was: 9.`
+    /// `You said: 5. The right answer: 9.`
     private String answers(Missed missed) {
-        String right = sentence(say("It was: %s", missed.right()));
+        String right = sentence(say("The right answer: %s", missed.right()));
         return missed.given().isEmpty()
                 ? right
                 : sentence(say("You said: %s", missed.given())) + " " + right;

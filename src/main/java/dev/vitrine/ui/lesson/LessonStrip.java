@@ -288,8 +288,8 @@ final class LessonStrip extends Strip {
     private Label verdict(ShownQuestion asked) {
         String phrase =
                 asked.given() == null
-                        ? english("It was: %s")
-                        : asked.isRight() ? english("Right: %s") : english("Not quite. It was: %s");
+                        ? english("The right answer: %s")
+                        : asked.isRight() ? english("Right: %s") : english("Not quite. Right answer: %s");
         boolean wrong = asked.given() != null && !asked.isRight();
         return line(
                 say(phrase, asked.because()),

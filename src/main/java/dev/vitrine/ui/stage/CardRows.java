@@ -136,7 +136,7 @@ final class CardRows {
         Box band = band(card, y);
         Replication replication = new Replication(content, partition);
         if (InSyncFrame.isAroundRow(replication, node.id())) {
-            on = InSyncFrame.aroundRow(drawing, replication, node.id(), band, ground);
+            on = InSyncFrame.aroundRow(drawing, replication, node.id(), band, ground, isOfRecords());
         }
         if (highlight.hasPart(subject)) {
             Tint wash = Tint.mix(Ink.ACCENT, 0.14, ground);

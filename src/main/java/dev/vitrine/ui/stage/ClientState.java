@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What a client is doing, as a word in a pill beside its name.
 enum ClientState {
-    WORKING(english("working"), Ink.GOOD_TEXT, false),
+    /// A member with partitions, whether or not records wait there.
+    WORKING(english("active"), Ink.GOOD_TEXT, false),
     /// It needs time for each record, and records are left.
     BUSY(english("busy"), Ink.GOOD_TEXT, false),
     /// A member without partitions.

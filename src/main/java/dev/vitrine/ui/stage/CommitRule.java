@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ShownConsumer;
 
 import java.util.List;
 
@@ -30,24 +31,32 @@ record CommitRule(
         if (view == null || !options.refersTo(meaning)) {
             return List.of();
         }
+        String words = words(view);
+        if (words.isEmpty()) {
+            return List.of();
+        }
+        List<CardPart> lines =
+                CardPart.Line.wrapped(
+                        drawing, words, TextStyle.NAME, Ink.TEXT, CardNote.inner(width));
+        return List.of(new CardNote("commit-rule-" + view.name(), lines, false, meaning));
+    }
+
+    /// Empty if the rule is not known.
+    private static String words(ClientView view) {
+        if (new ShownConsumer(view.settings()).commitsInTransactions()) {
+            return say("Its offset is part of the transaction.");
+        }
         for (Commit each : Commit.values()) {
             if (each.text().equals(view.settings().get(ChangeableSetting.COMMIT))) {
-                List<CardPart> lines =
-                        CardPart.Line.wrapped(
-                                drawing,
-                                words(each),
-                                TextStyle.NAME,
-                                Ink.TEXT,
-                                CardNote.inner(width));
-                return List.of(new CardNote("commit-rule-" + view.name(), lines, false, meaning));
+                return words(each);
             }
         }
-        return List.of();
+        return "";
     }
 
     private static String words(Commit commit) {
         return switch (commit) {
-            case AUTO -> say("It commits only when it asks for more records.");
+            case AUTO -> say("It commits by itself, but only when it asks for more records.");
             case BEFORE_PROCESSING -> say("It commits first, and then it works.");
             case AFTER_PROCESSING -> say("It works first, and then it commits.");
             case NEVER -> say("It never commits.");

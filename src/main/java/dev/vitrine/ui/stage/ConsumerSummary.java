@@ -5,6 +5,8 @@ import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
@@ -13,11 +15,14 @@ import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.LagText;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ReceivedRecord;
+import dev.vitrine.workload.ShownConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -232,11 +237,24 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
             }
             if (stored >= read) {
                 String all = grouped(stored);
-                return List.of(say("has read %s of %s", number, all), say("%s of %s", number, all));
+                String sentence =
+                        isAboutWork(view)
+                                ? say("has done %s of %s", number, all)
+                                : say("has read %s of %s", number, all);
+                return List.of(sentence, say("%s of %s", number, all));
             }
         }
         String sentence = say("has read %s", number);
         return content.options().showsInternals() ? List.of(sentence, number) : List.of(sentence);
+    }
+
+    /// Whether a lesson tells the records that it has fetched from those that it has processed.
+    private boolean isAboutWork(ClientView view) {
+        StageOptions options = content.options();
+        return options.isLesson()
+                && new ShownConsumer(view.settings()).takesTime()
+                && (options.refersTo(Sign.COMMIT_RULE, new Subject.OfClient(view.name()))
+                        || Commit.BEFORE_PROCESSING.text().equals(view.settings().get(ChangeableSetting.COMMIT)));
     }
 
     /// The records of its topics that consumers can read: those before the high watermarks.

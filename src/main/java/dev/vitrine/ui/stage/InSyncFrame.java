@@ -26,6 +26,10 @@ final class InSyncFrame {
     private static final double PADDING_MAX = 8;
     private static final double ROW_RADIUS = 7;
     private static final double ROW_WASH = 0.07;
+    private static final double ROW_BAR = 3;
+
+    /// The title of a row begins this far above the row.
+    private static final double ROW_LIFT = 2;
 
     /// Where the words are on the frame, as a share of its width. The copy lines are to the right.
     private static final double WORDS_AT = 0.36;
@@ -166,14 +170,23 @@ final class InSyncFrame {
                 && replication.partition().isr().contains(node);
     }
 
+    /// @param hasTitle such a row is filled from top to bottom, so an outline would cross its
+    ///   words. It gets a bar at its left edge
     /// @return the background of the row
     static Tint aroundRow(
-            DrawingBuilder drawing, Replication replication, int node, Box band, Ink ground) {
+            DrawingBuilder drawing, Replication replication, int node, Box band, Ink ground, boolean hasTitle) {
         Ink ink = replication.inSyncInk();
         Tint wash = Tint.mix(ink, ROW_WASH, ground);
-        drawing.add(
-                new Shape.Plate(
-                        band.inset(1), ROW_RADIUS, wash, Tint.of(ink), 1, Shape.Dash.SOLID));
+        if (hasTitle) {
+            Box area = new Box(band.x() + 1, band.y() - ROW_LIFT, band.width() - 2, band.height() - 1);
+            Box bar = new Box(area.x(), area.y(), ROW_BAR, area.height());
+            drawing.add(new Shape.Plate(area, ROW_BAR, wash, null, 0, Shape.Dash.SOLID));
+            drawing.add(new Shape.Plate(bar, 1, Tint.of(ink), null, 0, Shape.Dash.SOLID));
+        } else {
+            drawing.add(
+                    new Shape.Plate(
+                            band.inset(1), ROW_RADIUS, wash, Tint.of(ink), 1, Shape.Dash.SOLID));
+        }
         drawing.sign(
                 "isr-" + replication.partition().id() + "@" + node,
                 replication.inSyncText(),

@@ -28,6 +28,9 @@ record LogSigns(Replication replication, LogDrawing drawn, FreeRoom room) {
 
     private static final double FOOT = 6;
 
+    /// Keeps two labels on one line from reading as one.
+    private static final double AIR = 14;
+
     static void draw(StageContent content, PartitionView partition, LogDrawing drawn, Box band) {
         Detail detail = drawn.track().window().detail();
         if (detail != Detail.NAMED && !content.options().isLesson()) {
@@ -61,10 +64,10 @@ record LogSigns(Replication replication, LogDrawing drawn, FreeRoom room) {
             Box cells = drawn.track().box();
             double width = drawing().width(text, STYLE);
             double top = cells.centreY() - STYLE.height() / 2;
-            Box box = new Box(cells.right() - width, top, width, STYLE.height());
-            if (room.isFree(box)) {
-                write(box, text, replication.inSyncTextInk());
-            }
+            Box withAir = new Box(cells.right() - width - AIR, top, width + AIR, STYLE.height());
+            room.above(withAir)
+                    .map(at -> new Box(at.x() + AIR, at.y(), width, at.height()))
+                    .ifPresent(box -> write(box, text, replication.inSyncTextInk()));
         }
     }
 

@@ -112,7 +112,7 @@ record ProducerNote(
         }
         boolean isSubject =
                 content.options().refersTo(Sign.NOTE, new Subject.OfClient(producer.name()));
-        return isSubject && setting("bytes", 0) > 0 ? gauges(stored) : stretches(stored);
+        return isSubject && setting("bytes", 0) > 0 ? gauges(stored) : stretches(stored, isSubject);
     }
 
     /// Whether the records went to the partitions in turn, also those with the same key.
@@ -157,7 +157,11 @@ record ProducerNote(
         List<CardPart> lines =
                 CardPart.Line.wrapped(
                         drawing, rule, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
-        lines.addAll(gauges.subList(Math.max(0, gauges.size() - STRETCHES_MAX), gauges.size()));
+        int earlier = gauges.size() > STRETCHES_MAX ? gauges.size() - STRETCHES_MAX + 1 : 0;
+        if (earlier > 0 || stored.getFirst().id().number() <= producer.run().recordsBefore()) {
+            lines.addAll(heading(say("its latest picks:")));
+        }
+        lines.addAll(gauges.subList(earlier, gauges.size()));
         return note(lines, false);
     }
 
@@ -188,7 +192,7 @@ record ProducerNote(
     }
 
     /// How many records in a row went to each partition, the newest last.
-    private List<CardPart> stretches(List<RecordFate> stored) {
+    private List<CardPart> stretches(List<RecordFate> stored, boolean isSubject) {
         List<CardPart> stretches = new ArrayList<>();
         int longest = 0;
         int count = 0;
@@ -205,11 +209,24 @@ record ProducerNote(
             }
         }
         if (longest < STRETCH_MIN) {
-            return List.of();
+            return isSubject ? oneByOne(stored) : List.of();
         }
         List<CardPart> lines = heading(say("without a key:"));
         lines.addAll(
                 stretches.subList(Math.max(0, stretches.size() - STRETCHES_MAX), stretches.size()));
+        return note(lines, false);
+    }
+
+    /// The partition of each of the newest records.
+    private List<CardPart> oneByOne(List<RecordFate> stored) {
+        int first = Math.max(0, stored.size() - KEYS_MAX);
+        List<String> numbers =
+                stored.stream().skip(first).map(each -> Integer.toString(each.partition())).toList();
+        String text = (first > 0 ? "… " : "") + String.join(", ", numbers);
+        List<CardPart> lines = heading(say("no key, it chose the partitions:"));
+        lines.addAll(
+                CardPart.Line.wrapped(
+                        drawing, text, TextStyle.NAME, Ink.TEXT, CardNote.inner(width)));
         return note(lines, false);
     }
 

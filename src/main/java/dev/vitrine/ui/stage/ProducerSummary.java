@@ -32,7 +32,10 @@ record ProducerSummary(
         List<CardPart> parts = new ArrayList<>();
         if (!options.showsInternals()) {
             if (producer.isHere() && detail == ClientDetail.FULL && !hasNameTag()) {
-                parts.addAll(lines(does(options), TextStyle.BODY, Ink.MUTED));
+                parts.addAll(
+                        isNumberingTheSubject()
+                                ? lines(numbering(), TextStyle.STRONG, Ink.TEXT)
+                                : lines(does(options), TextStyle.BODY, Ink.MUTED));
             }
             parts.addAll(detail == ClientDetail.LOW ? List.of() : inWords(results));
         } else if (producer.inApp()) {
@@ -42,6 +45,28 @@ record ProducerSummary(
             parts.addAll(lost(grouped(results.lost()), detail));
         }
         return parts;
+    }
+
+    /// Whether all producers have `acks=all`, so that idempotence is what tells them apart.
+    private boolean isNumberingTheSubject() {
+        List<ClientView> all =
+                content.snapshot().clients().stream()
+                        .filter(each -> each.settings().containsKey("acks"))
+                        .toList();
+        return content.options().explains(Term.IDEMPOTENCE)
+                && producer.inApp()
+                && all.stream().allMatch(each -> "all".equals(each.settings().get("acks")))
+                && all.stream().map(ProducerSummary::isIdempotent).distinct().count() > 1;
+    }
+
+    private static boolean isIdempotent(ClientView client) {
+        return !"off".equals(client.settings().get("idempotence"));
+    }
+
+    private String numbering() {
+        return isIdempotent(producer)
+                ? say("idempotence on: numbers its records")
+                : say("idempotence off: sends no numbers");
     }
 
     /// The tag takes the place of the line on acks, which are always `all` in a transaction.

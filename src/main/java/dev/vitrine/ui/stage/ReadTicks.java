@@ -40,8 +40,11 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
 
     void draw() {
         boolean isShared = readings.isShared();
+        // Beside ticks without a name, a name without a tick would look like another thing.
+        boolean allFit = runs().stream().allMatch(run -> fits(run, PADDING));
+        double around = allFit ? PADDING : PLACE + 2 * PADDING;
         for (CellRun<String> run : runs()) {
-            if (!isShared || !named(run)) {
+            if (!isShared || !fits(run, around) || !named(run)) {
                 ticks(run);
             }
         }
@@ -70,13 +73,18 @@ record ReadTicks(SignLines lines, Box line, Readings readings) {
         }
     }
 
-    /// @return false if there is no room for the name
+    private boolean fits(CellRun<String> run, double around) {
+        double letters = lines.drawing().width(TurnControl.nameOf(run.value()), TextStyle.STRONG);
+        return letters + around <= lines.at(line, run.from(), run.to()).width();
+    }
+
+    /// @return false if another sign has the place
     private boolean named(CellRun<String> run) {
         DrawingBuilder drawing = lines.drawing();
         Box box = lines.at(line, run.from(), run.to());
         String name = TurnControl.nameOf(run.value());
         double letters = drawing.width(name, TextStyle.STRONG);
-        if (letters + PADDING > box.width() || !lines.take(box)) {
+        if (!lines.take(box)) {
             return false;
         }
         Reader reader = readings.reader();

@@ -103,7 +103,9 @@ final class RecordRows {
         TextStyle style = isLarge ? TextStyle.HEADING : TextStyle.STRONG;
         double end = drawing.label(x, y, content.name(id), style, ink, on);
         RoleWord role = RoleWord.of(content, node, partition, on).sized(isLarge);
-        if (role.isExplained(content.options())) {
+        // A broker that is down follows nobody, and it may have been the leader.
+        boolean hasRole = node.isUp() || partition.leader() == node.id();
+        if (hasRole && role.isExplained(content.options())) {
             role.draw(drawing, end + ROLE_GAP, y, node, id);
         }
     }

@@ -34,7 +34,7 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
         // Records wait for a closed group also in a lesson that has no word for it yet.
         boolean isAway = options.explains(Term.COMMITTED_OFFSET) && !readings.reader().hasOwner();
         if (options.explains(Term.LAG) || isAway) {
-            waiting(position);
+            waiting(options, position);
         }
     }
 
@@ -48,12 +48,12 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
         draw(
                 Sign.UNREAD,
                 Ink.WARNING_TEXT,
-                List.of(say("%s committed, but not read", count), say("%s not read", count)),
+                List.of(say("%s committed, but not done", count), say("%s not done", count)),
                 cells,
                 position);
     }
 
-    private void waiting(@Nullable Box position) {
+    private void waiting(StageOptions options, @Nullable Box position) {
         Reader reader = readings.reader();
         long from = Math.max(readings.next(), reader.committed());
         long to = lines.log().row().log().highWatermark();
@@ -63,7 +63,11 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
                                 from <= cell.offset() && cell.offset() < to && readings.gets(cell))
                         .toList();
         if (from >= 0 && !cells.isEmpty()) {
-            String text = say("%s waiting", count(from, to));
+            // Beside the rule for commits, "waiting" would read as "not fetched yet".
+            boolean isAboutWork =
+                    options.refersTo(reader.meaning(Sign.COMMIT_RULE, Ink.TEXT, lines.replica()));
+            String count = count(from, to);
+            String text = isAboutWork ? say("%s not done", count) : say("%s waiting", count);
             draw(Sign.LAG, reader.textInk(), List.of(text), cells, position);
         }
     }

@@ -229,12 +229,12 @@ class ClientSignsTest {
     @Test
     void memberIsBusyWhileRecordsWaitThatTakeTime() {
         annAndBen(Map.of("processing", "1000 ms"));
-        assertThat(state("ann")).isEqualTo("working");
+        assertThat(state("ann")).isEqualTo("active");
 
         script.grow("orders", 0, 3);
 
         assertThat(state("ann")).isEqualTo("busy");
-        assertThat(state("ben")).isEqualTo("working");
+        assertThat(state("ben")).isEqualTo("active");
     }
 
     @Test

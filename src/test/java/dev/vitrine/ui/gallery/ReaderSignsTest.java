@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Links;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.ui.Fx;
@@ -22,6 +24,7 @@ import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,7 @@ class ReaderSignsTest {
     private final ClusterScript script = new ClusterScript();
     private final CannedRecords records = new CannedRecords();
     private final Set<Term> terms = EnumSet.allOf(Term.class);
+    private final List<Reference> references = new ArrayList<>();
     private double height = 500;
 
     ReaderSignsTest() {
@@ -56,7 +60,7 @@ class ReaderSignsTest {
 
     private Drawing draw() {
         StageLayout stage = new StageLayout();
-        stage.setOptions(new StageOptions(true, terms, List.of()));
+        stage.setOptions(new StageOptions(true, terms, List.of(), Links.CLEAR, references, null));
         stage.setContents(records);
         return Fx.on(() ->
                 stage.draw(
@@ -151,10 +155,18 @@ class ReaderSignsTest {
     }
 
     @Test
+    void besideTheRuleForCommitsTheBracketSaysThatRecordsAreNotDone() {
+        records.reads("kitchen", "cook", 4);
+        references.add(new Reference("", "it", "", true, "commit-rule", Sign.COMMIT_RULE, List.of(), null));
+
+        assertThat(texts(Sign.LAG)).containsExactly("6 not done");
+    }
+
+    @Test
     void committedRecordsAreSkippedOnlyWhenTheGroupReadsALaterOne() {
         records.reads("kitchen", "cook", 4);
         script.commit("kitchen", ORDERS, 7);
-        assertThat(texts(Sign.UNREAD)).containsExactly("3 committed, but not read");
+        assertThat(texts(Sign.UNREAD)).containsExactly("3 committed, but not done");
         assertThat(signs(Sign.SKIPPED)).isEmpty();
 
         records.reads("kitchen", "cook", 7, 8);
