@@ -159,7 +159,9 @@ public record ConsumerPlan(
         Map<String, String> shown = new LinkedHashMap<>();
         shown.put("protocol", group.isEmpty() ? "assigned" : protocol());
         if (!group.isEmpty()) {
-            shown.put("commit", output.isTransactional() ? ShownConsumer.IN_TRANSACTIONS : commit.text());
+            shown.put(
+                    "commit",
+                    output.isTransactional() ? ShownConsumer.IN_TRANSACTIONS : commit.text());
         }
         if (processingMs > 0) {
             shown.put(ShownConsumer.PROCESSING, processingMs + " ms");

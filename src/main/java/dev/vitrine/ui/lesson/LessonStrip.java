@@ -289,7 +289,9 @@ final class LessonStrip extends Strip {
         String phrase =
                 asked.given() == null
                         ? english("The right answer: %s")
-                        : asked.isRight() ? english("Right: %s") : english("Not quite. Right answer: %s");
+                        : asked.isRight()
+                                ? english("Right: %s")
+                                : english("Not quite. Right answer: %s");
         boolean wrong = asked.given() != null && !asked.isRight();
         return line(
                 say(phrase, asked.because()),

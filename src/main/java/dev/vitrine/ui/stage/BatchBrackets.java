@@ -183,7 +183,10 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
                 write(batch, say("no number: stored again"), Ink.WARNING_TEXT);
             }
         } else if (!same.isEmpty() && isNumberingTheSubject()) {
-            write(batch, say("the program sent it again: new number, stored again"), Ink.WARNING_TEXT);
+            write(
+                    batch,
+                    say("the program sent it again: new number, stored again"),
+                    Ink.WARNING_TEXT);
         }
     }
 

@@ -136,7 +136,9 @@ final class CardRows {
         Box band = band(card, y);
         Replication replication = new Replication(content, partition);
         if (InSyncFrame.isAroundRow(replication, node.id())) {
-            on = InSyncFrame.aroundRow(drawing, replication, node.id(), band, ground, isOfRecords());
+            on =
+                    InSyncFrame.aroundRow(
+                            drawing, replication, node.id(), band, ground, isOfRecords());
         }
         if (highlight.hasPart(subject)) {
             Tint wash = Tint.mix(Ink.ACCENT, 0.14, ground);

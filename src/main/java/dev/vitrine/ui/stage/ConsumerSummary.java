@@ -254,7 +254,9 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         return options.isLesson()
                 && new ShownConsumer(view.settings()).takesTime()
                 && (options.refersTo(Sign.COMMIT_RULE, new Subject.OfClient(view.name()))
-                        || Commit.BEFORE_PROCESSING.text().equals(view.settings().get(ChangeableSetting.COMMIT)));
+                        || Commit.BEFORE_PROCESSING
+                                .text()
+                                .equals(view.settings().get(ChangeableSetting.COMMIT)));
     }
 
     /// The records of its topics that consumers can read: those before the high watermarks.

@@ -174,11 +174,17 @@ final class InSyncFrame {
     ///   words. It gets a bar at its left edge
     /// @return the background of the row
     static Tint aroundRow(
-            DrawingBuilder drawing, Replication replication, int node, Box band, Ink ground, boolean hasTitle) {
+            DrawingBuilder drawing,
+            Replication replication,
+            int node,
+            Box band,
+            Ink ground,
+            boolean hasTitle) {
         Ink ink = replication.inSyncInk();
         Tint wash = Tint.mix(ink, ROW_WASH, ground);
         if (hasTitle) {
-            Box area = new Box(band.x() + 1, band.y() - ROW_LIFT, band.width() - 2, band.height() - 1);
+            Box area =
+                    new Box(band.x() + 1, band.y() - ROW_LIFT, band.width() - 2, band.height() - 1);
             Box bar = new Box(area.x(), area.y(), ROW_BAR, area.height());
             drawing.add(new Shape.Plate(area, ROW_BAR, wash, null, 0, Shape.Dash.SOLID));
             drawing.add(new Shape.Plate(bar, 1, Tint.of(ink), null, 0, Shape.Dash.SOLID));

@@ -221,7 +221,10 @@ record ProducerNote(
     private List<CardPart> oneByOne(List<RecordFate> stored) {
         int first = Math.max(0, stored.size() - KEYS_MAX);
         List<String> numbers =
-                stored.stream().skip(first).map(each -> Integer.toString(each.partition())).toList();
+                stored.stream()
+                        .skip(first)
+                        .map(each -> Integer.toString(each.partition()))
+                        .toList();
         String text = (first > 0 ? "… " : "") + String.join(", ", numbers);
         List<CardPart> lines = heading(say("no key, it chose the partitions:"));
         lines.addAll(

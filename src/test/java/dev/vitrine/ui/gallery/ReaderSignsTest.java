@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -60,7 +59,7 @@ class ReaderSignsTest {
 
     private Drawing draw() {
         StageLayout stage = new StageLayout();
-        stage.setOptions(new StageOptions(true, terms, List.of(), Links.CLEAR, references, null));
+        stage.setOptions(new StageOptions(true, terms, List.of(), references, null));
         stage.setContents(records);
         return Fx.on(() ->
                 stage.draw(
@@ -157,7 +156,9 @@ class ReaderSignsTest {
     @Test
     void besideTheRuleForCommitsTheBracketSaysThatRecordsAreNotDone() {
         records.reads("kitchen", "cook", 4);
-        references.add(new Reference("", "it", "", true, "commit-rule", Sign.COMMIT_RULE, List.of(), null));
+        references.add(
+                new Reference(
+                        "", "it", "", true, "commit-rule", Sign.COMMIT_RULE, List.of(), null));
 
         assertThat(texts(Sign.LAG)).containsExactly("6 not done");
     }

@@ -111,7 +111,8 @@ final class LessonSidebarTest {
                 });
         assertThat(asked).containsExactly("press 1");
         assertThat(words)
-                .containsSubsequence("Not quite. Right answer: Broker 3", "It is the next in line.");
+                .containsSubsequence(
+                        "Not quite. Right answer: Broker 3", "It is the next in line.");
     }
 
     @Test
