@@ -50,7 +50,7 @@ final class LessonFitsTest {
 
     private static final double PIXEL = 1;
 
-    /// So many of the smallest letters, one below the other, fill a projector's picture at most.
+    /// The height of a projector's picture, in the smallest letters that it may have.
     private static final double LETTERS_PER_HEIGHT = 50;
 
     private static WindowParts window;

@@ -42,7 +42,7 @@ final class LessonRecorder extends StepAudience {
     private static final int EVENTS_MAX = 65_536;
     private static final int RECORDS_MAX = 200;
 
-    /// So many orders make a first screen that shows what the cluster does.
+    /// With this number of orders, the first screen shows what the cluster does.
     private static final long ORDERS_OF_WELCOME = 6;
 
     private final Subscription events;

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 public final class StageRecordings implements RecordedStages {
     static final String FOLDER = "pictures";
 
-    /// Only so many of the newest records of a log are read.
+    /// The most records that are read from the end of a log.
     private static final int RECORDS_MAX = 200;
 
     private final Path lessons;

@@ -24,7 +24,7 @@ import java.util.Objects;
 /// Writes words at records that a group's consumers cannot process: "failed here" at the one that
 /// blocks the group, and "copied" at those that a dead-letter topic has. It also names that topic.
 record BadRecordWords(SignLines lines, StageContent content, RecordContents contents) {
-    /// So many of the newest records of a dead-letter topic are compared.
+    /// The most records that are compared, from the end of a dead-letter topic.
     private static final int COPIES_MAX = 20;
 
     void draw(Box line, Readings readings) {

@@ -15,7 +15,7 @@ import java.util.Objects;
 
 /// Finds the acknowledged records of a topic that have a key.
 record KeyedRecords(StageContent content, RecordContents contents) {
-    /// Of each producer only so many of the newest records count.
+    /// The most records that count for each producer, from its newest.
     private static final int RECORDS_MAX = 64;
 
     /// In the order in which the producer sent them.
