@@ -52,6 +52,19 @@ public record SegmentBoxes(
         }
     }
 
+    /// Captions that say more about the active segment, the longest first.
+    private List<String> more() {
+        long end = row.log().logEndOffset();
+        if (end > 0 && row.log().logStartOffset() == end) {
+            return List.of(say("new active segment"), say("new, empty"), say("new"));
+        }
+        return isCompacted
+                ? List.of(
+                        say("active: the cleaner does not look here"),
+                        say("active segment: never compacted"))
+                : List.of();
+    }
+
     private void segment(Range span, boolean isActive) {
         CellSpans spans = new CellSpans(row, track);
         DrawingBuilder drawing = track.drawing();
@@ -80,8 +93,8 @@ public record SegmentBoxes(
                         ? List.of(say("active segment"), say("active"))
                         : List.of(say("full segment"), say("full"));
         String caption = spans.fitting(captions, TextStyle.NAME, cells.width());
-        String longer = say("active segment: never compacted");
-        if (isActive && isCompacted && drawing.width(longer, TextStyle.NAME) <= cells.width()) {
+        String longer = spans.fitting(isActive ? more() : List.of(), TextStyle.NAME, cells.width());
+        if (!longer.isEmpty()) {
             caption = longer;
         }
         if (!caption.isEmpty()) {

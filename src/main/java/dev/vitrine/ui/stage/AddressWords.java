@@ -51,7 +51,7 @@ record AddressWords(CardWords words) {
             String exact =
                     options.explains(Term.PORT)
                             ? say("tells clients a wrong address, port %s", broker.advertisedPort())
-                            : plain;
+                            : say("listens at its own address, but tells clients a wrong address");
             SignMeaning wrong = SignMeaning.of(Sign.ADVERTISED_ADDRESS, Ink.DANGER_TEXT, subject);
             List<String> forms = List.of(exact, plain, say("wrong address"));
             words.inHeader(broker.id(), new Pill(id, wrong, true, forms));

@@ -39,10 +39,10 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
     private boolean draw(@Nullable Box line) {
         Readings.Break last = readings.lastBreak();
         OffsetWindow window = lines.track().window();
-        if (last == null || line == null || !window.shows(last.after().offset())) {
+        if (last == null || line == null || !window.shows(readings.began(last))) {
             return false;
         }
-        long offset = last.after().offset();
+        long offset = readings.began(last);
         double x = window.edge(offset);
         for (String text : texts(last)) {
             double width = lines.drawing().width(text, TextStyle.STRONG);
@@ -59,19 +59,26 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
 
     /// From the longest to the shortest.
     private List<String> texts(Readings.Break last) {
-        String offset = NumberFormats.grouped(last.after().offset());
+        String offset = NumberFormats.grouped(readings.began(last));
         String place =
                 knowsCommits && readings.beganAtCommit(last) ? say("committed %s", offset) : offset;
         String name = TurnControl.nameOf(last.after().consumer());
         Reader reader = readings.reader();
         if (new GroupPosition(reader.reads(), reader.knownFrom()).endsLate(reader.committed())) {
-            return List.of(say("%s finished it too late", name), say("too late"));
+            String other = TurnControl.nameOf(last.before().consumer());
+            return List.of(
+                    say("done twice: first by %s, then too late by %s", other, name),
+                    say("%s finished it too late", name),
+                    say("too late"));
         }
         if (last.changesMember()) {
             return List.of(
                     say("%s took over at %s", name, place),
                     say("taken over at %s", place),
                     say("taken over at %s", offset));
+        }
+        if (last.isRestart() && lines.log().row().isCompacted() && readings.passesDeleted(last)) {
+            return List.of(say("%s went on after the gap", name), say("after the gap"));
         }
         if (last.isRestart()) {
             return List.of(

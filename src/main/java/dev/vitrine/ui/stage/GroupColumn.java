@@ -107,7 +107,7 @@ record GroupColumn(
             newcomer(second, change, handover);
         } else {
             gaveUp(first, change, handover);
-            write(second, Sign.PROTOCOL, ink, TextStyle.NAME, plan(change));
+            write(second, Sign.PROTOCOL, ink, TextStyle.NAME, plan(change, handover));
         }
     }
 
@@ -241,14 +241,30 @@ record GroupColumn(
                         : say("the broker makes the plan"));
     }
 
-    /// Who makes the plan, and what the members do for it.
-    private static List<String> plan(LastChange change) {
-        String who = protocol(change.group()).getFirst();
-        String cost =
-                change.group().protocol() == GroupProtocol.CLASSIC
-                        ? say("in %s {rebalance|rebalances}", change.rebalances())
-                        : say("and nobody joins again");
-        return List.of(who + " " + cost, who);
+    /// What a member that stays had to do for the new plan, or else who makes the plan.
+    private static List<String> plan(LastChange change, Handover handover) {
+        String planner = protocol(change.group()).getFirst();
+        List<String> staying = staying(change, handover);
+        if (staying.isEmpty()) {
+            return List.of(planner);
+        }
+        String who = change.nameOf(staying.getFirst());
+        if (change.group().protocol() != GroupProtocol.CLASSIC) {
+            return List.of(
+                    say("the broker plans: %s did not have to join again", who),
+                    say("%s did not have to join again", who),
+                    planner);
+        }
+        long times = change.rebalances();
+        String count = say("%s {rebalance|rebalances}", times);
+        if (times == 0) {
+            return List.of(planner);
+        }
+        String joined =
+                times == 1
+                        ? say("%s had to join again", who)
+                        : say("%s had to join again %s times", who, times);
+        return List.of(count + ": " + joined, count);
     }
 
     /// The members that read before the change and still do, in the order of their partitions.

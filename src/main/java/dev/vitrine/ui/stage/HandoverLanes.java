@@ -2,6 +2,8 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Term;
+import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -90,7 +92,12 @@ record HandoverLanes(
 
     private List<String> captions(int phase) {
         if (!handover.showsChange()) {
-            return List.of(say("who reads which partition"));
+            String plain = say("who reads which partition");
+            String generation = NumberFormats.grouped(change.group().generation());
+            return content.options().explains(Term.GENERATION)
+                    ? List.of(say("the plan of generation %s", generation) + ": " + plain,
+                            say("the plan of generation %s", generation), plain)
+                    : List.of(plain);
         }
         if (phase == 0) {
             return List.of(say("before"));
@@ -192,6 +199,10 @@ record HandoverLanes(
         contents.want(partition, log, content.isUp(log.node()), offset, offset + 1);
         RecordRow row = contents.row(log, offset);
         String who = change.nameOf(memberId);
+        if (handover.showsChange() && !handover.isWait(to - 1)) {
+            // The bar goes on after the work is done.
+            return List.of(say("%s (busy for a while)", who));
+        }
         String brief = say("%s is busy", who);
         return row == null
                 ? List.of(brief)

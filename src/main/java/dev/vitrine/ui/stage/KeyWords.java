@@ -2,6 +2,9 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.ui.draw.Box;
@@ -21,6 +24,8 @@ import java.util.Objects;
 /// Writes words at the records of a key that is in several partitions: where the key has moved, and
 /// in which order a group has read its records.
 record KeyWords(SignLines lines, StageContent content, RecordContents contents) {
+    private static final double GAP = 16;
+
     /// At each record that is in another partition than the one before it with its key.
     void moved(Box line, List<Cell> cells) {
         new RecordWords(lines).write(line, cells, this::moved);
@@ -51,6 +56,49 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
     void order(Box line, Readings readings) {
         new RecordWords(lines)
                 .write(line, readings.cells(), cell -> order(cell, readings.reader()));
+        readings.cells().forEach(cell -> caption(cell, readings.reader()));
+    }
+
+    /// The word at a record is short. This says more, after the last cell of the row.
+    private void caption(Cell cell, ReaderMarks.Reader reader) {
+        RecordWords.Word word = order(cell, reader);
+        RecordFate record = wanted(Sign.KEY_ORDER, cell);
+        if (word == null || record == null) {
+            return;
+        }
+        List<RecordFate> all = new KeyedRecords(content, contents).withKeyOf(record);
+        String key = RecordText.onCell(Objects.requireNonNull(cell.record()));
+        boolean isNewest = all.getLast().equals(record);
+        String group = reader.group().name();
+        Read read = read(group, record);
+        String fate = isNewest ? ofNewest(group, all) : ofOlder(group, record, all.getLast());
+        if (read != null && read.isLate()) {
+            fate = say("read after the newer one");
+        } else if (read == null && fate.isEmpty()) {
+            fate = nextReader(reader.group());
+        }
+        String which = isNewest ? say("%s's newer one", key) : say("%s's older one", key);
+        String text = fate.isEmpty() ? which : which + ": " + fate;
+        DrawingBuilder drawing = lines.drawing();
+        Box cells = lines.track().box();
+        double height = TextStyle.TITLE.height();
+        double end = lines.track().window().edge(lines.log().row().log().logEndOffset());
+        double width = drawing.width(text, TextStyle.TITLE);
+        Box box = new Box(end + GAP, cells.centreY() - height / 2, width, height);
+        if (new FreeRoom(drawing, cells).isFree(box)) {
+            Ink ink = word.meaning().ink();
+            drawing.label(box.x(), box.centreY(), text, TextStyle.TITLE, ink, lines.track().on());
+        }
+    }
+
+    /// Empty if no member has the partition.
+    private String nextReader(GroupView group) {
+        return group.members().stream()
+                .filter(member -> member.assignment().contains(lines.log().row().log().id()))
+                .map(member -> TurnControl.nameOf(Membership.clientOf(group, member)))
+                .map(name -> say("%s gets it", name))
+                .findFirst()
+                .orElse("");
     }
 
     private RecordWords.@Nullable Word order(Cell cell, ReaderMarks.Reader reader) {
@@ -66,7 +114,7 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
         String age = isNewest ? say("newer") : say("older");
         String fate = isNewest ? ofNewest(group, all) : ofOlder(group, record, all.getLast());
         String text = fate.isEmpty() ? age : age + ": " + fate;
-        Ink ink = fate.isEmpty() ? reader.textInk() : Ink.DANGER_TEXT;
+        Ink ink = fate.isEmpty() ? Ink.WARNING_TEXT : Ink.DANGER_TEXT;
         return new RecordWords.Word(
                 "key-order-" + group,
                 text,
@@ -89,7 +137,7 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
         if (read == null) {
             return read(group, newest) == null ? "" : say("still waits");
         }
-        return read.isLate() ? say("read last") : "";
+        return read.isLate() ? say("read later") : "";
     }
 
     /// The group's first read of a record; null for none.

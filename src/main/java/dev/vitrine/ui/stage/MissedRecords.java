@@ -2,6 +2,13 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Comparator;
+import java.util.List;
+import dev.vitrine.workload.RecordFate;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -15,7 +22,7 @@ import dev.vitrine.ui.theme.Tint;
 import java.util.stream.Stream;
 
 /// Writes "never read" at the places of deleted records that a group has not read.
-record MissedRecords(SignLines lines, StageOptions options) {
+record MissedRecords(SignLines lines, StageContent content, RecordContents contents) {
     void draw(Box line, Readings readings) {
         ReaderMarks.Reader reader = readings.reader();
         CellRun.of(readings.cells(), cell -> isMissed(cell, reader) ? true : null)
@@ -38,6 +45,16 @@ record MissedRecords(SignLines lines, StageOptions options) {
         double x =
                 StageGeometry.clamp(
                         Math.rint(cells.centreX() - width / 2), line.x(), line.right() - width);
+        String key = to - from == 1 ? deletedKey(from) : null;
+        if (key != null) {
+            String whole = say("missed at %s: the tombstone of %s, too old", from, key);
+            double needed = drawing.pillWidth(whole);
+            if (cells.right() - needed >= line.x()) {
+                text = whole;
+                width = needed;
+                x = cells.right() - needed;
+            }
+        }
         Box box = SignLines.in(line, x, width);
         if (lines.take(box)) {
             Tint fill = Tint.of(Ink.DANGER_TEXT);
@@ -53,9 +70,33 @@ record MissedRecords(SignLines lines, StageOptions options) {
         }
     }
 
+    /// The key of a deleted record that was a tombstone; null if that is not certain. Compaction
+    /// deletes the last record of a key only if it is a tombstone.
+    private @Nullable String deletedKey(long offset) {
+        ReplicaView log = lines.log().row().log();
+        TopicView topic = content.snapshot().topic(log.id().topic());
+        if (topic == null || !"compact".equals(topic.configs().get("cleanup.policy"))) {
+            return null;
+        }
+        KeyedRecords keyed = new KeyedRecords(content, contents);
+        List<RecordFate> since =
+                content.snapshot().clients().stream()
+                        .flatMap(client -> keyed.of(client.name()).stream())
+                        .filter(each -> each.topic().equals(topic.name()))
+                        .filter(each -> each.partition() == log.id().partition())
+                        .filter(each -> each.offset() >= offset)
+                        .sorted(Comparator.comparingLong(RecordFate::offset))
+                        .toList();
+        if (since.size() != log.logEndOffset() - offset) {
+            return null;
+        }
+        String key = since.getFirst().key();
+        return since.stream().skip(1).anyMatch(each -> Objects.equals(each.key(), key)) ? null : key;
+    }
+
     private boolean isMissed(Cell cell, ReaderMarks.Reader reader) {
         return cell.state() == RecordState.DELETED
-                && options.refersTo(Sign.MISSED, lines.log().row().log().id(), cell.offset())
+                && content.options().refersTo(Sign.MISSED, lines.log().row().log().id(), cell.offset())
                 && cell.offset() >= reader.knownFrom()
                 && reader.reads().stream().noneMatch(read -> read.offset() == cell.offset());
     }

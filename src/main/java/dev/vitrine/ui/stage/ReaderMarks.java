@@ -243,7 +243,7 @@ final class ReaderMarks {
         for (int i = 0; i < groups.size(); i++) {
             keys.order(lines.below(i), groups.get(i));
             bad.draw(lines.below(i), groups.get(i));
-            new MissedRecords(lines, content.options()).draw(lines.below(i), groups.get(i));
+            new MissedRecords(lines, content, contents).draw(lines.below(i), groups.get(i));
             words.ofGroup(lines.below(i), groups.get(i));
             draw(lines, lines.below(i), groups.get(i), groups.size() > 1);
         }
@@ -252,6 +252,7 @@ final class ReaderMarks {
         if (free != null) {
             new SizeRuler(lines, content).draw(free);
             new LatestWords(lines).draw(free, cells, content.options());
+            new KeptWords(lines).draw(free, cells, content.options());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.workload.ShownConsumer;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordState;
@@ -119,20 +120,48 @@ record Readings(Reader reader, List<Cell> cells) {
         return isKnown ? (int) reader.clients().getFirst().run().recordsBefore() : -1;
     }
 
+    /// Where the reader after a break began. A new reader may first have passed records that it
+    /// cannot process.
+    long began(Break step) {
+        long began = step.after().offset();
+        if (!step.isRestart() && !step.changesMember()) {
+            return began;
+        }
+        for (Cell cell : cells.reversed()) {
+            if (cell.offset() == began - 1
+                    && cell.offset() > step.before().offset()
+                    && cannotProcess(step.after().consumer(), cell.record())) {
+                began--;
+            }
+        }
+        return began;
+    }
+
+    private boolean cannotProcess(String consumer, @Nullable RecordRow record) {
+        String value = record == null ? null : record.value();
+        return value != null
+                && reader.clients().stream()
+                        .filter(client -> client.name().equals(consumer))
+                        .anyMatch(client -> new ShownConsumer(client.settings()).failsOn(value));
+    }
+
+    /// Whether records between the two reads are deleted.
+    boolean passesDeleted(Break step) {
+        return cells.stream()
+                .filter(cell -> cell.state() == RecordState.DELETED)
+                .anyMatch(cell ->
+                        step.before.offset() < cell.offset()
+                                && cell.offset() < step.after.offset());
+    }
+
     /// Whether the reader after a break began at the committed offset of that time. Otherwise
     /// `auto.offset.reset` may have chosen the place.
     boolean beganAtCommit(Break step) {
         if (step.goesBack() || !(step.isRestart() || step.changesMember())) {
             return false;
         }
-        boolean passesDeleted =
-                cells.stream()
-                        .filter(cell -> cell.state() == RecordState.DELETED)
-                        .anyMatch(cell ->
-                                step.before.offset() < cell.offset()
-                                        && cell.offset() < step.after.offset());
         return reader.committed() >= step.after().offset()
-                && !passesDeleted
+ && !passesDeleted(step)
                 && (!skips(step) || reader.commitsFirst());
     }
 

@@ -34,7 +34,9 @@ record RoleWord(
         // A node that is down keeps its role until the controller elects another leader.
         Term term = partition.leader() == node.id() ? Term.LEADER : Term.FOLLOWER;
         String word = term == Term.LEADER ? english("leader") : english("follower");
-        String text = say(word);
+        // The only replica of a partition has nobody to follow.
+        boolean isAlone = partition.isOffline() && partition.replicas().size() == 1;
+        String text = isAlone ? say("no leader") : say(word);
         Tint accent = Tint.of(Ink.ACCENT);
         Tint card = Tint.of(Ink.CARD_BORDER);
         Shape.Dash solid = Shape.Dash.SOLID;

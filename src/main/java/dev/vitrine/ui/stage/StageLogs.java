@@ -163,9 +163,17 @@ record StageLogs(
         return switch (topic.configs().getOrDefault("cleanup.policy", "delete")) {
             case "compact" -> options.explains(Term.COMPACTION) ? say("by compaction") : "";
             case "delete" ->
-                    options.explains(Term.RETENTION) ? say("the oldest, by retention") : "";
+                    options.explains(Term.RETENTION) ? byRetention(partition) : "";
             default -> "";
         };
+    }
+
+    private String byRetention(PartitionView partition) {
+        ReplicaView log = partition.log(partition.leader());
+        boolean isEmpty = log != null && log.logStartOffset() == log.logEndOffset();
+        return isEmpty && content.options().explains(Term.SEGMENT)
+                ? say("every segment, even the active one")
+                : say("the oldest, by retention");
     }
 
     private boolean isCompacted(PartitionView partition) {

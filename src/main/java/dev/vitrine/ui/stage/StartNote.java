@@ -33,8 +33,9 @@ record StartNote(NoteOnCard note, StageClient consumer) {
                 || !note.content().options().explains(Term.AUTO_OFFSET_RESET)) {
             return List.of();
         }
-        Ink ink = ClientColours.ink(consumer);
         String reset = new ShownConsumer(note.client().settings()).reset();
+        boolean hasFailed = reset.equals("none") && !note.client().exception().isEmpty();
+        Ink ink = hasFailed ? Ink.DANGER_TEXT : ClientColours.ink(consumer);
         CardPart.Span name = new CardPart.Span(ShownConsumer.RESET, TextStyle.BODY, Ink.TEXT);
         CardPart.Span value = new CardPart.Span(reset, TextStyle.NAME, ink);
         CardPart.Line both = new CardPart.Line(List.of(name, value));
@@ -60,12 +61,12 @@ record StartNote(NoteOnCard note, StageClient consumer) {
             return "";
         }
         if (note.client().errors().containsKey(OUT_OF_RANGE)) {
-            return say("its offset was deleted, so %s", say(place));
+            return say("the record at its offset was gone, so %s", say(place));
         }
         if (hasSent(RequestApi.LIST_OFFSETS)) {
             return group.lags().size() > 1
-                    ? say("where nothing was committed, %s", say(place))
-                    : say("nothing was committed, so %s", say(place));
+                    ? say("where nothing was committed yet, %s", say(place))
+                    : say("at its start nothing was committed, so %s", say(place));
         }
         return hasSent(RequestApi.FETCH) ? say("not used: it went on at its committed offset") : "";
     }

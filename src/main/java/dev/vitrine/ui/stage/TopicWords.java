@@ -126,7 +126,9 @@ record TopicWords(CardWords words) {
         Ink ink = isOff ? Ink.GOOD_TEXT : Ink.WARNING_TEXT;
         String text = isOff ? say("creates no topics by itself") : say("creates topics by itself");
         SignMeaning meaning = SignMeaning.of(Sign.AUTO_CREATE, ink, subject);
-        words.inHeader(broker.id(), new Pill("auto-create-" + broker.id(), meaning, isOff, text));
+        String brief = isOff ? say("creates no topics") : say("creates topics");
+        words.inHeader(
+                broker.id(), new Pill("auto-create-" + broker.id(), meaning, isOff, text, brief));
     }
 
     private void coordinator(NodeView broker, Subject subject) {

@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -68,7 +69,16 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
                     options.refersTo(reader.meaning(Sign.COMMIT_RULE, Ink.TEXT, lines.replica()));
             String count = count(from, to);
             String text = isAboutWork ? say("%s not done", count) : say("%s waiting", count);
-            draw(Sign.LAG, reader.textInk(), List.of(text), cells, position);
+            // The lag counts deleted records, too.
+            long deleted =
+                    readings.cells().stream()
+                            .filter(cell -> from <= cell.offset() && cell.state() == RecordState.DELETED)
+                            .count();
+            List<String> texts =
+                    deleted > 0 && lines.track().window().shows(from)
+                            ? List.of(say("%s (+ %s deleted)", text, deleted), text)
+                            : List.of(text);
+            draw(Sign.LAG, reader.textInk(), texts, cells, position);
         }
     }
 

@@ -197,11 +197,11 @@ class ConsumerSignsTest {
 
         script.ask("ann", 1, "LIST_OFFSETS", "");
         assertThat(texts(Sign.START).getFirst())
-                .endsWith("nothing was committed, so it began at the end");
+                .endsWith("at its start nothing was committed, so it began at the end");
 
         script.answer("ann", 1, "FETCH", "OFFSET_OUT_OF_RANGE");
         assertThat(texts(Sign.START).getFirst())
-                .endsWith("its offset was deleted, so it began at the end");
+                .endsWith("the record at its offset was gone, so it began at the end");
     }
 
     @Test
@@ -256,7 +256,7 @@ class ConsumerSignsTest {
                 .containsExactly("older: still waits", "newer: read first");
 
         reads(0, 1, true);
-        assertThat(texts(Sign.KEY_ORDER)).containsExactly("older: read last", "newer: read first");
+        assertThat(texts(Sign.KEY_ORDER)).containsExactly("older: read later", "newer: read first");
 
         reads(0, 1, false);
         assertThat(texts(Sign.KEY_ORDER)).containsExactly("older", "newer");
@@ -315,8 +315,24 @@ class ConsumerSignsTest {
         script.commit("kitchen", new TopicPartition("orders", 0), 4);
         contents = new CannedRecords().reads("kitchen", "ben", 4).reads("kitchen", "ann", 1);
 
-        assertThat(texts(Sign.CONTINUED)).containsExactly("Ann finished it too late");
+        assertThat(texts(Sign.CONTINUED)).containsExactly("done twice: first by Ben, then too late by Ann");
         assertThat(texts(Sign.POSITION)).containsExactly("kitchen reads next: 4");
+    }
+
+    @Test
+    void memberTakesOverAtTheRecordThatItSkips() {
+        orders(1);
+        annReads(Map.of("failsOn", "???", "skipsFailures", "true"), 0);
+        send("orders", 0, 0, "Ann", "soup");
+        send("orders", 0, 1, "Ben", "???");
+        send("orders", 0, 2, "Cem", "cake");
+        List<GroupPosition.Read> reads =
+                List.of(
+                        new GroupPosition.Read("ben", 0, new RecordId("shop", 1)),
+                        new GroupPosition.Read("ann", 2, new RecordId("shop", 3)));
+        records.positions.put(new TopicPartition("orders", 0), new GroupPosition(reads, 0));
+
+        assertThat(texts(Sign.CONTINUED)).containsExactly("Ann took over at 1");
     }
 
     @Test
