@@ -260,11 +260,10 @@ record GroupColumn(
         if (times == 0) {
             return List.of(planner);
         }
-        String joined =
-                times == 1
-                        ? say("%s had to join again", who)
-                        : say("%s had to join again %s times", who, times);
-        return List.of(count + ": " + joined, count);
+        return List.of(
+                say("a member plans, %s joined again: %s", who, count),
+                planner + ": " + count,
+                count);
     }
 
     /// The members that read before the change and still do, in the order of their partitions.

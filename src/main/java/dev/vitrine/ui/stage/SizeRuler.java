@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import java.util.stream.Stream;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -47,9 +48,14 @@ record SizeRuler(SignLines lines, StageContent content) {
         }
         Box span = lines.at(line, from, from + records);
         String noun = RecordNoun.of(topic.name(), records);
-        String text = say("size limit: %s %s", NumberFormats.grouped(records), noun);
+        String number = NumberFormats.grouped(records);
         DrawingBuilder drawing = lines.drawing();
-        if (drawing.pillWidth(text) > span.width() || !lines.take(span)) {
+        String text =
+                Stream.of(say("size limit: %s %s", number, noun), say("size limit: %s", number), say("limit: %s", number))
+                        .filter(each -> drawing.pillWidth(each) <= span.width())
+                        .findFirst()
+                        .orElse("");
+        if (text.isEmpty() || !lines.take(span)) {
             return;
         }
         Ink ink = meaning.ink();
