@@ -2,10 +2,9 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.Term;
-import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -14,6 +13,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
@@ -95,8 +95,10 @@ record HandoverLanes(
             String plain = say("who reads which partition");
             String generation = NumberFormats.grouped(change.group().generation());
             return content.options().explains(Term.GENERATION)
-                    ? List.of(say("the plan of generation %s", generation) + ": " + plain,
-                            say("the plan of generation %s", generation), plain)
+                    ? List.of(
+                            say("the plan of generation %s", generation) + ": " + plain,
+                            say("the plan of generation %s", generation),
+                            plain)
                     : List.of(plain);
         }
         if (phase == 0) {

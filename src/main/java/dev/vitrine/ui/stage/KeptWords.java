@@ -2,20 +2,22 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.theme.Tint;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.lesson.Sign;
-import dev.vitrine.ui.draw.SignMeaning;
-import dev.vitrine.ui.log.Cell;
-import dev.vitrine.ui.draw.Box;
-import java.util.List;
 
 /// Says why compaction keeps records that are out of date, while a text refers to the active
 /// segment: the cleaner does not see the newer records there.
@@ -33,7 +35,12 @@ record KeptWords(SignLines lines) {
         }
         Set<Long> outOfDate = lines.log().row().outOfDate(lines.track().window());
         List<Cell> closed = cells.stream().filter(cell -> cell.offset() < bases.getLast()).toList();
-        CellRun.of(closed, cell -> outOfDate.contains(cell.offset()) && isLast(cell, closed) ? true : null)
+        CellRun.of(
+                        closed,
+                        cell ->
+                                outOfDate.contains(cell.offset()) && isLast(cell, closed)
+                                        ? true
+                                        : null)
                 .forEach(run -> write(line, lines.at(line, run.from(), run.to())));
     }
 
@@ -54,9 +61,16 @@ record KeptWords(SignLines lines) {
         Box box = SignLines.in(line, span.x(), drawing.width(text, TextStyle.NAME));
         if (lines.take(box)) {
             Tint tint = Tint.of(Ink.WARNING_TEXT);
-            drawing.add(new Shape.Line(span.x(), span.y() + GAP, span.right(), span.y() + GAP, WIDTH, tint));
+            drawing.add(
+                    new Shape.Line(
+                            span.x(), span.y() + GAP, span.right(), span.y() + GAP, WIDTH, tint));
             drawing.label(
-                    box.x(), box.centreY() + GAP, text, TextStyle.NAME, Ink.WARNING_TEXT, lines.track().on());
+                    box.x(),
+                    box.centreY() + GAP,
+                    text,
+                    TextStyle.NAME,
+                    Ink.WARNING_TEXT,
+                    lines.track().on());
         }
     }
 }

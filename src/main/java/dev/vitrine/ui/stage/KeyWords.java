@@ -2,13 +2,13 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.projection.snapshot.Snapshot.GroupView;
-import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.theme.Ink;

@@ -2,14 +2,9 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Comparator;
-import java.util.List;
-import dev.vitrine.workload.RecordFate;
-import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
@@ -18,7 +13,13 @@ import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.workload.RecordFate;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Writes "never read" at the places of deleted records that a group has not read.
@@ -91,12 +92,15 @@ record MissedRecords(SignLines lines, StageContent content, RecordContents conte
             return null;
         }
         String key = since.getFirst().key();
-        return since.stream().skip(1).anyMatch(each -> Objects.equals(each.key(), key)) ? null : key;
+        return since.stream().skip(1).anyMatch(each -> Objects.equals(each.key(), key))
+                ? null
+                : key;
     }
 
     private boolean isMissed(Cell cell, ReaderMarks.Reader reader) {
         return cell.state() == RecordState.DELETED
-                && content.options().refersTo(Sign.MISSED, lines.log().row().log().id(), cell.offset())
+                && content.options()
+                        .refersTo(Sign.MISSED, lines.log().row().log().id(), cell.offset())
                 && cell.offset() >= reader.knownFrom()
                 && reader.reads().stream().noneMatch(read -> read.offset() == cell.offset());
     }

@@ -1,12 +1,12 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.workload.ShownConsumer;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.workload.GroupPosition.Read;
+import dev.vitrine.workload.ShownConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -161,7 +161,7 @@ record Readings(Reader reader, List<Cell> cells) {
             return false;
         }
         return reader.committed() >= step.after().offset()
- && !passesDeleted(step)
+                && !passesDeleted(step)
                 && (!skips(step) || reader.commitsFirst());
     }
 

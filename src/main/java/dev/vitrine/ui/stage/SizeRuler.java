@@ -2,7 +2,6 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import java.util.stream.Stream;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -20,6 +19,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Draws `retention.bytes` as a ruler below the newest records that fit into it. Records before it
 /// are still there because Kafka deletes only whole segments. A step that refers to other things
@@ -51,7 +51,10 @@ record SizeRuler(SignLines lines, StageContent content) {
         String number = NumberFormats.grouped(records);
         DrawingBuilder drawing = lines.drawing();
         String text =
-                Stream.of(say("size limit: %s %s", number, noun), say("size limit: %s", number), say("limit: %s", number))
+                Stream.of(
+                                say("size limit: %s %s", number, noun),
+                                say("size limit: %s", number),
+                                say("limit: %s", number))
                         .filter(each -> drawing.pillWidth(each) <= span.width())
                         .findFirst()
                         .orElse("");

@@ -162,8 +162,7 @@ record StageLogs(
         }
         return switch (topic.configs().getOrDefault("cleanup.policy", "delete")) {
             case "compact" -> options.explains(Term.COMPACTION) ? say("by compaction") : "";
-            case "delete" ->
-                    options.explains(Term.RETENTION) ? byRetention(partition) : "";
+            case "delete" -> options.explains(Term.RETENTION) ? byRetention(partition) : "";
             default -> "";
         };
     }

@@ -34,7 +34,9 @@ record StartNote(NoteOnCard note, StageClient consumer) {
             return List.of();
         }
         String reset = new ShownConsumer(note.client().settings()).reset();
-        boolean hasFailed = reset.equals("none") && !note.client().exception().isEmpty();
+        boolean hasFailed =
+                note.client().errors().containsKey(OUT_OF_RANGE)
+                        && !note.client().exception().isEmpty();
         Ink ink = hasFailed ? Ink.DANGER_TEXT : ClientColours.ink(consumer);
         CardPart.Span name = new CardPart.Span(ShownConsumer.RESET, TextStyle.BODY, Ink.TEXT);
         CardPart.Span value = new CardPart.Span(reset, TextStyle.NAME, ink);

@@ -2,7 +2,6 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -11,6 +10,7 @@ import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
@@ -72,7 +72,8 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
             // The lag counts deleted records, too.
             long deleted =
                     readings.cells().stream()
-                            .filter(cell -> from <= cell.offset() && cell.state() == RecordState.DELETED)
+                            .filter(cell ->
+                                    from <= cell.offset() && cell.state() == RecordState.DELETED)
                             .count();
             List<String> texts =
                     deleted > 0 && lines.track().window().shows(from)

@@ -315,7 +315,8 @@ class ConsumerSignsTest {
         script.commit("kitchen", new TopicPartition("orders", 0), 4);
         contents = new CannedRecords().reads("kitchen", "ben", 4).reads("kitchen", "ann", 1);
 
-        assertThat(texts(Sign.CONTINUED)).containsExactly("done twice: first by Ben, then too late by Ann");
+        assertThat(texts(Sign.CONTINUED))
+                .containsExactly("done twice: first by Ben, then too late by Ann");
         assertThat(texts(Sign.POSITION)).containsExactly("kitchen reads next: 4");
     }
 
