@@ -23,7 +23,9 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Draws the records of a lesson on their way, as cells with their names: along a client's wire, or
 /// from the leader's row to a follower's. An answer travels as a word. Where the logs have no named
@@ -131,12 +133,15 @@ record RecordDots(
                 new Subject.OfReplica(way.id().topic(), way.id().partition(), way.source());
         Snapshot.Range copied = new Snapshot.Range(way.from(), way.to());
         List<Box> boxes = new ArrayList<>();
+        // A truncated record comes after the one that has its offset now, and is not copied.
+        Set<Snapshot.Range> taken = new HashSet<>();
         for (DrawnElement each : elements) {
             if (each.role() == DrawnElement.Role.RECORD
                     && leader.equals(each.subject())
                     && each.value() instanceof SignMeaning meaning
                     && meaning.offsets() != null
-                    && meaning.offsets().overlaps(copied)) {
+                    && meaning.offsets().overlaps(copied)
+                    && taken.add(meaning.offsets())) {
                 Box cell = each.bounds();
                 Box box =
                         new Box(

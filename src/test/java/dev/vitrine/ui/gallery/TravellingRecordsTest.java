@@ -1,7 +1,9 @@
 package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import dev.vitrine.event.Event;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.Fx;
@@ -72,6 +74,31 @@ final class TravellingRecordsTest {
         assertThat(texts(answered, "way-ANSWER-orders-0--1@1")).containsExactly("stored");
         assertThat(answered.element("answer-shop")).isNull();
         assertThat(draw(after, 10_000).element("answer-shop")).isNotNull();
+    }
+
+    @Test
+    void deletedRecordDoesNotTravelWithTheNewOneAtItsOffset() {
+        script.nodes(2);
+        script.topic("orders", List.of(List.of(1, 2)));
+        script.producer("shop", "orders", Map.of("acks", "all"));
+        script.connect("shop", 1, "java");
+        script.grow("orders", 0, 2);
+        script.append(1, "orders", 0, 2, 2, 0);
+        script.emit(new Event.LogTruncated(1, script.nowMs(), "orders", 0, 2, 3));
+        Snapshot before = script.snapshot();
+        script.ask("shop", 1, "Produce", "orders-0");
+        List.of(1, 2).forEach(node -> script.append(node, "orders", 0, 2, 2, 0));
+        stage.setContents(new CannedRecords());
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        draw(before, 0);
+        draw(script.snapshot(), 100);
+
+        Drawing copied = draw(script.snapshot(), 100 + RecordFlow.TRAVEL_MS * 3 / 2);
+
+        assertThat(copied.element("cut-orders-0@1-2")).isNotNull();
+        Box cell = Objects.requireNonNull(cell(copied)).bounds();
+        Box way = Objects.requireNonNull(copied.element("way-COPY-orders-0-3@2")).bounds();
+        assertThat(way.area()).isCloseTo(cell.area(), within(1.0));
     }
 
     /// The new record in the leader's log.
