@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Marks where a group reads next.
-record PositionMarks(SignLines lines, Box line, Readings readings) {
+///
+/// @param withOffset whether the student knows offsets
+record PositionMarks(SignLines lines, Box line, Readings readings, boolean withOffset) {
     /// The room for the triangle.
     private static final double POINTER = 14;
 
@@ -42,7 +44,9 @@ record PositionMarks(SignLines lines, Box line, Readings readings) {
             forms.add(new Form(spare, whole, true));
         }
         forms.add(new Form(line, whole, true));
-        forms.add(new Form(line, say("next: %s", offset), false));
+        if (withOffset) {
+            forms.add(new Form(line, say("next: %s", offset), false));
+        }
         forms.add(new Form(line, say("next"), false));
         forms.add(new Form(line, "", false));
         for (Form form : forms) {
@@ -70,7 +74,8 @@ record PositionMarks(SignLines lines, Box line, Readings readings) {
             return say("%s must wait here", readings.reader().group().name());
         }
         String offset = NumberFormats.grouped(readings.next());
-        return say("%s reads next: %s", readings.reader().group().name(), offset);
+        String group = readings.reader().group().name();
+        return withOffset ? say("%s reads next: %s", group, offset) : say("next");
     }
 
     /// Whether the whole mark and so much more fit into the group's line.

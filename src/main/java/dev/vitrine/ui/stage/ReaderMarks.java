@@ -261,7 +261,8 @@ final class ReaderMarks {
         boolean hasFlag = hasFlag(reader, lines);
         ReadTicks ticks = new ReadTicks(lines, line, readings);
         ticks.want();
-        PositionMarks marks = new PositionMarks(lines, line, readings);
+        PositionMarks marks =
+                new PositionMarks(lines, line, readings, content.options().explains(Term.OFFSET));
         WaitingBrackets brackets = new WaitingBrackets(lines, line, readings);
         CommittedFlags flags = new CommittedFlags(lines, isOneOfSeveral, content.options());
         // Without an owner nobody reads next, and the flag says where the next owner starts.
