@@ -38,7 +38,7 @@ record KeptWords(SignLines lines) {
         CellRun.of(
                         closed,
                         cell ->
-                                outOfDate.contains(cell.offset()) && isLast(cell, closed)
+                                (outOfDate.contains(cell.offset()) && isLast(cell, closed))
                                         ? true
                                         : null)
                 .forEach(run -> write(line, lines.at(line, run.from(), run.to())));
