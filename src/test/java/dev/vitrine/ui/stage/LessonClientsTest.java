@@ -88,7 +88,7 @@ class LessonClientsTest {
     void consumerWithALongNameSaysHowMuchItHasRead(String language, String of) throws IOException {
         Snapshot end;
         try (Recording run =
-                RecordingFile.open(Path.of("src/test/resources/lessons/no-records.vitrine"))) {
+                RecordingFile.open(Path.of("src/test/resources/lessons/long-name.vitrine"))) {
             end = run.at(run.size());
         }
         StageLayout stage = Fx.on(StageLayout::new);
