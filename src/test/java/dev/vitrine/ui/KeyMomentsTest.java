@@ -41,8 +41,8 @@ final class KeyMomentsTest {
     private static final LessonLibrary SHIPPED =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
     private static final String WELCOME = "welcome";
-    private static final int WIDTH = 1_440;
-    private static final int HEIGHT = 900;
+    private static final int WIDTH = 1_366;
+    private static final int HEIGHT = 768;
 
     static List<String> lessons() {
         String wanted = System.getProperty("lessons", "");
