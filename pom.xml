@@ -392,9 +392,8 @@
         <configuration>
           <!-- JavaFX keeps pictures of borders and draws them again with faint edges. Whether it does
                depends on the tests before, so the golden pictures are drawn without them.
-               The JVM's optimising compiler would take 40 % of the tests' processor time, and save less.
-               Open windows get 20 frames a second, as on a slow laptop. -->
-          <argLine>-Xmx2g -Xmn512m -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties -Dglass.platform=Headless -Dprism.order=sw -Dprism.disableRegionCaching=true -Djavafx.animation.pulse=20</argLine>
+               The JVM's optimising compiler would take 40 % of the tests' processor time, and save less. -->
+          <argLine>-Xmx2g -Xmn512m -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties -Dglass.platform=Headless -Dprism.order=sw -Dprism.disableRegionCaching=true</argLine>
           <useModulePath>false</useModulePath>
           <forkCount>${tests.forks}</forkCount>
           <!-- The same on every system, and no long test comes last. -->
