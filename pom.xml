@@ -31,7 +31,8 @@
     <tests.forks>2</tests.forks>
     <tests.ran>Checked the source with Error Prone, NullAway and the formatter. Ran the short tests: unit tests, every lesson once, real clients, some journeys in the window, the golden pictures and some seeds. For the slow tests too, run: mvn -q verify -Pall</tests.ran>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
-    <!-- What mvn -q compiles. Error Prone has not seen it, so it stays apart from target/classes. -->
+    <lint.directory>${project.build.directory}/lint</lint.directory>
+    <!-- What mvn -q compiles. -->
     <window.directory>${project.build.directory}/window</window.directory>
     <window.greeting>Building Vitrine, then its window opens. The first time, downloading and compiling take a few minutes. Later starts take seconds.${line.separator}</window.greeting>
   </properties>
@@ -316,49 +317,21 @@
           <fork>true</fork>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>2.50.0</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>0.14.3</version>
-            </path>
-          </annotationProcessorPaths>
+          <proc>none</proc>
           <compilerArgs>
             <arg>-Werror</arg>
             <arg>-J-XX:+UseParallelGC</arg>
-            <arg>-J-Xms1g</arg>
+            <arg>-J-Xms768m</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:ReservedCodeCacheSize=256m</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
         </configuration>
         <executions>
           <execution>
-            <!-- mvn -q: without Error Prone, and on a JVM that is set up for a short run. -->
+            <!-- mvn -q: a warning of a newer JDK does not keep the window from opening. -->
             <id>window</id>
             <phase>none</phase>
             <configuration>
               <outputDirectory>${window.directory}</outputDirectory>
-              <proc>none</proc>
-              <annotationProcessorPaths combine.self="override"/>
               <compilerArgs combine.self="override">
                 <arg>-J-XX:+UseParallelGC</arg>
                 <arg>-J-Xms768m</arg>
@@ -367,16 +340,9 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Error Prone sees the tests in the profile all. -->
             <id>default-testCompile</id>
             <configuration>
-              <proc>none</proc>
-              <annotationProcessorPaths combine.self="override"/>
-              <compilerArgs combine.self="override">
-                <arg>-Werror</arg>
-                <arg>-J-XX:+UseParallelGC</arg>
-                <arg>-J-Xms768m</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <compilerArgs combine.children="append">
                 <!-- A test reads the texts in the sources. -->
                 <arg>--add-modules=jdk.compiler</arg>
                 <arg>--add-reads=dev.vitrine=jdk.compiler</arg>
@@ -436,6 +402,44 @@
                   <groupId>org.commonmark</groupId>
                   <artifactId>commonmark-ext-gfm-tables</artifactId>
                   <version>0.29.0</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Error Prone and NullAway, each with the version of the dataflow library that its POM names. -->
+            <id>lint</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${lint.directory}</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>2.50.0</version>
+                  <classifier>with-dependencies</classifier>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.eisop</groupId>
+                  <artifactId>dataflow-errorprone</artifactId>
+                  <version>3.41.0-eisop1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>0.14.3</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.checkerframework</groupId>
+                  <artifactId>dataflow-nullaway</artifactId>
+                  <version>4.3.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.checkerframework</groupId>
+                  <artifactId>checker-qual</artifactId>
+                  <version>4.3.1</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -535,6 +539,29 @@
               <arguments>
                 <argument>src/build/AotCache.java</argument>
                 <argument>${project.build.directory}/vitrine</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>lint-source</id>
+            <phase>integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>@src/build/lint.options</argument>
+                <argument>--class-path=${lint.directory}/*</argument>
+                <argument>src/build/Lint.java</argument>
+                <argument>src/main/java</argument>
+                <argument>${lint.directory}/lint-source</argument>
+                <classpath/>
+                <argument>
+                  -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF
+                  -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.vitrine
+                  -XepOpt:NullAway:JSpecifyMode=false
+                  -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand
+                </argument>
               </arguments>
             </configuration>
           </execution>
@@ -643,40 +670,34 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>checked-tests</id>
+                <id>lint-tests</id>
                 <phase>process-test-classes</phase>
-                <goals><goal>testCompile</goal></goals>
+                <goals><goal>exec</goal></goals>
                 <configuration>
-                  <outputDirectory>${project.build.directory}/checked-tests</outputDirectory>
-                  <compilerArgs combine.self="override">
-                    <arg>-proc:none</arg>
-                    <arg>-Werror</arg>
-                    <arg>-J-XX:+UseParallelGC</arg>
-                    <arg>-J-Xms1g</arg>
-                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J-XX:ReservedCodeCacheSize=256m</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>@src/build/lint.options</argument>
+                    <argument>--class-path=${lint.directory}/*</argument>
+                    <argument>src/build/Lint.java</argument>
+                    <argument>src/test/java</argument>
+                    <argument>${lint.directory}/lint-tests</argument>
+                    <classpath/>
                     <!-- Off: null checks, and rules for an API that others use or for code that runs for long. -->
-                    <arg>-Xplugin:ErrorProne -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:ByteBufferBackingArray:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:ExposedPrivateType:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:NonApiType:OFF -Xep:ReferenceEquality:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                    <arg>--add-modules=jdk.compiler</arg>
-                    <arg>--add-reads=dev.vitrine=jdk.compiler</arg>
-                  </compilerArgs>
+                    <argument>
+                      -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF
+                      -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -Xep:AddressSelection:OFF
+                      -Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:ByteBufferBackingArray:OFF
+                      -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:ExposedPrivateType:OFF
+                      -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ListRemoveAmbiguous:OFF
+                      -Xep:NonApiType:OFF -Xep:ReferenceEquality:OFF
+                      -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF
+                    </argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>
