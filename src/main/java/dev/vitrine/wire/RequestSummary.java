@@ -120,7 +120,7 @@ public final class RequestSummary {
                             vote.topics().isEmpty()
                                             || vote.topics().getFirst().partitions().isEmpty()
                                     ? ""
-                                    : "epoch "
+                                    : "epoch="
                                             + vote.topics()
                                                     .getFirst()
                                                     .partitions()
