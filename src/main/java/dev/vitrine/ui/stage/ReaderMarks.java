@@ -7,6 +7,7 @@ import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
@@ -122,7 +123,7 @@ final class ReaderMarks {
         long passed = 0;
         long knownFrom = isKnown && !clients.isEmpty() ? 0 : Long.MAX_VALUE;
         if (position != null) {
-            passed = content.firstOnTheWay(id, position.consumer(), position.next());
+            passed = firstToCome(id, position, position.next());
             knownFrom = isKnown ? position.knownFrom() : Long.MAX_VALUE;
             reads.addAll(position.reads());
             passed = hasJumped(id, position, committed) ? committed : passed;
@@ -146,6 +147,25 @@ final class ReaderMarks {
                 passed,
                 knownFrom,
                 hue);
+    }
+
+    /// The first record that has not arrived at the consumer in the picture; otherwise `next`. The
+    /// ledger knows a read before the consumer reports it, and only the report starts its way.
+    private long firstToCome(TopicPartition id, GroupPosition position, long next) {
+        long first = content.firstOnTheWay(id, position.consumer(), next);
+        ClientView consumer = content.snapshot().client(position.consumer());
+        boolean travels = content.options().isLesson() && !content.isStill();
+        if (!travels || consumer == null || !consumer.inApp()) {
+            return first;
+        }
+        Consumed totals = consumer.consumed();
+        long arrived =
+                Math.max(consumer.run().recordsBefore(), totals == null ? 0 : totals.consumed());
+        return position.reads().stream()
+                .filter(read -> read.consumer().equals(consumer.name()))
+                .skip(arrived)
+                .mapToLong(Read::offset)
+                .reduce(first, Math::min);
     }
 
     /// Whether a group has jumped over deleted records, and has read nothing since.
@@ -183,7 +203,7 @@ final class ReaderMarks {
                 return lag.committed();
             }
             long next = log == null ? position.next() : log.afterMarkers(position.next());
-            return content.firstOnTheWay(lag.id(), owner.name(), next);
+            return firstToCome(lag.id(), position, next);
         }
         return owner.inApp() ? lag.committed() : -1;
     }

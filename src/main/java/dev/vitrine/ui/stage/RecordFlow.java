@@ -8,6 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -115,6 +116,9 @@ public final class RecordFlow {
     private @Nullable TopicPartition followed;
     private long followedOffset;
 
+    /// The broker that the student has just killed; -1 for none.
+    private int killed = -1;
+
     /// Forgets everything. The next snapshot is shown as it is.
     public void reset() {
         ends.clear();
@@ -126,6 +130,13 @@ public final class RecordFlow {
         seen = null;
         follows = false;
         followed = null;
+        killed = -1;
+    }
+
+    /// The student kills a broker. As soon as it is down, the picture shows all that has happened,
+    /// so that nothing travels over its broken lines.
+    public void catchUpWhenDown(int node) {
+        killed = node;
     }
 
     /// Follows the next new record slowly from its producer to the acknowledgement.
@@ -164,6 +175,12 @@ public final class RecordFlow {
     /// @param frameMs the pulse's time
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     public Snapshot at(Snapshot now, long frameMs) {
+        NodeView node = now.node(killed);
+        if (node != null && !node.isUp()) {
+            killed = -1;
+            ways.clear();
+            seen = null;
+        }
         boolean isFirst = seen == null;
         if (now != seen) {
             take(now, isFirst ? Long.MIN_VALUE : frameMs);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.event.Reason;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.Fx;
@@ -15,6 +17,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.stage.RecordFlow;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
@@ -99,6 +102,65 @@ final class TravellingRecordsTest {
         Box cell = Objects.requireNonNull(cell(copied)).bounds();
         Box way = Objects.requireNonNull(copied.element("way-COPY-orders-0-3@2")).bounds();
         assertThat(way.area()).isCloseTo(cell.area(), within(1.0));
+    }
+
+    @Test
+    void tickAppearsWhenItsRecordHasArrived() {
+        kitchenHasFetchedThreeOrders();
+        assertThat(ticks(draw(script.snapshot(), 0))).as("before the report").isZero();
+
+        script.consumed("ann", 3);
+
+        assertThat(ticks(draw(script.snapshot(), 100))).as("on the way").isZero();
+        assertThat(ticks(draw(script.snapshot(), 100 + RecordFlow.TRAVEL_MS))).isEqualTo(3);
+    }
+
+    @Test
+    void ticksStayWhenTheConsumerStartsAgain() {
+        kitchenHasFetchedThreeOrders();
+        script.consumed("ann", 3);
+        script.emit(
+                new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), "ann", Reason.NONE, true));
+        script.consumer("ann", "orders", "kitchen");
+
+        assertThat(ticks(draw(script.snapshot(), 0))).isEqualTo(3);
+    }
+
+    @Test
+    void nothingTravelsFromABrokerThatTheStudentHasKilled() {
+        kitchenHasFetchedThreeOrders();
+        draw(script.snapshot(), 0);
+        script.consumed("ann", 3);
+        stage.flow().catchUpWhenDown(1);
+        draw(script.snapshot(), 100);
+        assertThat(stage.flow().ways()).hasSize(1);
+
+        script.end(1, Event.Ending.KILLED);
+        Snapshot killed = script.snapshot();
+
+        assertThat(stage.flow().at(killed, 200)).isSameAs(killed);
+        assertThat(stage.flow().ways()).isEmpty();
+    }
+
+    /// The ledger knows the reads, but the consumer has not reported them yet.
+    private void kitchenHasFetchedThreeOrders() {
+        script.nodes(1);
+        script.topic("orders", List.of(List.of(1)));
+        script.grow("orders", 0, 3);
+        script.consumer("ann", "orders", "kitchen");
+        script.connect("ann", 1, "java");
+        List<Event.GroupMember> members = List.of(ClusterScript.member("ann", "orders", 0));
+        script.group(1, "kitchen", "classic", "Stable", 1, "range", members);
+        script.ask("ann", 1, "Fetch", "orders-0");
+        script.answer("ann", 1, "Fetch", "NONE");
+        stage.setContents(new CannedRecords().reads("kitchen", "ann", 3));
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+    }
+
+    private static long ticks(Drawing drawing) {
+        return drawing.elements().stream()
+                .filter(each -> each.value() instanceof SignMeaning it && it.sign() == Sign.READ)
+                .count();
     }
 
     /// The new record in the leader's log.
