@@ -2,18 +2,23 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.LessonPlay;
 import dev.vitrine.ui.course.Pacing;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.ShownQuestion;
 
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 
 /// How a lesson in the window keeps its texts and its picture together.
 final class LessonPlayTest {
@@ -66,6 +71,32 @@ final class LessonPlayTest {
 
         assertThat(calls).startsWith("time stops", "the picture catches up");
         assertThat(model.explanationProperty().get()).isEqualTo("The lag is 35.");
+    }
+
+    @Test
+    void verdictAppearsTogetherWithItsExplanation() {
+        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        Lesson lesson = library.read(library.find("kill-the-leader").orElseThrow());
+        LessonModel model = new LessonModel();
+        List<Runnable> changes = new ArrayList<>();
+        LessonPlay play =
+                new LessonPlay(
+                        lesson, model, () -> Snapshot.EMPTY, changes::add, _ -> {}, Pacing.NONE);
+        Lesson.Step step = lesson.chapters().getFirst().steps().get(2);
+        Question question = Objects.requireNonNull(step.question());
+        play.onStep("1.3", step);
+        play.show(() -> play.ask(question));
+
+        play.onVerdict(new AnswerResult(question, OptionalLong.empty(), 3, "3"));
+        play.onExplanation("All three.");
+
+        for (Runnable change : changes) {
+            change.run();
+            ShownQuestion asked = model.questionProperty().get();
+            assertThat(asked != null && asked.right() != null)
+                    .isEqualTo(!model.explanationProperty().get().isEmpty());
+        }
+        assertThat(model.explanationProperty().get()).isEqualTo("All three.");
     }
 
     private static void beginAStepWithValues(Lesson lesson, LessonPlay play) {

@@ -68,6 +68,12 @@ public final class LessonPlay implements Audience {
     /// Such an explanation, until time stops; otherwise empty. Only used on the player's thread.
     private String explanationToCome = "";
 
+    /// Whether this step has an explanation. Only used on the player's thread.
+    private boolean explains;
+
+    /// The verdict that appears with the explanation. Only used on the player's thread.
+    private @Nullable AnswerResult verdictToCome;
+
     /// The lesson that teaches the answer to this step's question. Only used on the player's
     /// thread.
     private String repeat = "";
@@ -237,6 +243,8 @@ public final class LessonPlay implements Audience {
         Step written = lesson.chapters().get(chapter - 1).steps().get(place - 1);
         explainsWithValues = !runsOn && written.explanation().contains("{");
         explanationToCome = "";
+        explains = !step.explanation().isEmpty();
+        verdictToCome = null;
         pacing.followNextRecord();
         show(() -> {
             lessonModel.enterStep("", shown);
@@ -367,24 +375,25 @@ public final class LessonPlay implements Audience {
         if (isAnswered) {
             predictions.add(verdict, repeat);
         }
-        show(() -> {
-            ShownQuestion asked = lessonModel.questionProperty().get();
-            if (asked == null || asked.votes() == null) {
-                keep(verdict);
-            }
-            if (asked != null) {
-                String text =
-                        verdict.question() instanceof Question.OfBroker
-                                ? say("Broker %d", verdict.right())
-                                : verdict.text();
-                lessonModel.questionProperty().set(asked.reveal(verdict.right(), text));
-            }
-        });
+        show(() -> keep(verdict));
+        if (explains) {
+            verdictToCome = verdict;
+        } else {
+            show(() -> reveal(verdict));
+        }
+    }
+
+    private void reveal(@Nullable AnswerResult verdict) {
+        ShownQuestion asked = lessonModel.questionProperty().get();
+        if (verdict != null && asked != null) {
+            lessonModel.questionProperty().set(asked.reveal(verdict));
+        }
     }
 
     /// Keeps what the student predicted, for the teacher.
     private void keep(AnswerResult result) {
-        if (result.given().isPresent()) {
+        ShownQuestion asked = lessonModel.questionProperty().get();
+        if (result.given().isPresent() && (asked == null || asked.votes() == null)) {
             String step =
                     lessonModel.chapterProperty().get() + "." + lessonModel.stepProperty().get();
             lessonModel.answerProperty().set(Predictions.entry(lesson.id(), step, result));
@@ -413,10 +422,14 @@ public final class LessonPlay implements Audience {
         }
     }
 
-    /// Shows an explanation as soon as the picture has caught up.
+    /// Shows an explanation and its verdict as soon as the picture has caught up.
     public void explain(String text) {
         awaitPicture();
-        show(() -> lessonModel.explanationProperty().set(text));
+        AnswerResult verdict = verdictToCome;
+        show(() -> {
+            reveal(verdict);
+            lessonModel.explanationProperty().set(text);
+        });
     }
 
     @Override

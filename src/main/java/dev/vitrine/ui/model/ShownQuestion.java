@@ -2,6 +2,7 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -119,6 +120,12 @@ public record ShownQuestion(
 
     public ShownQuestion reveal(long answer, String words) {
         return new ShownQuestion(text, choices, offsets, given, answer, words, votes);
+    }
+
+    public ShownQuestion reveal(AnswerResult verdict) {
+        boolean isBroker = verdict.question() instanceof Question.OfBroker;
+        String words = isBroker ? say("Broker %d", verdict.right()) : verdict.text();
+        return reveal(verdict.right(), words);
     }
 
     ShownQuestion with(@Nullable Votes others) {
