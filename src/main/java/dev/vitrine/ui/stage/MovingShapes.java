@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 /// place. The others fade: first the old ones out, and at the end the new ones in.
 ///
 /// Shapes have no ids. Two are the same if they look alike and lie in the same card, row or cell.
+/// A pill and its text move or fade together.
 final class MovingShapes {
     /// The share of the time after which all shapes have arrived.
     static final double ARRIVED = 0.75;
@@ -38,11 +40,18 @@ final class MovingShapes {
     /// A smaller change of place is not worth a movement.
     private static final double STEP_MIN = 3;
 
+    /// A higher plate is a card or a frame, not the pill of one line of text.
+    private static final double PILL_HEIGHT_MAX = 26;
+
     private static final Set<Role> CARDS =
             EnumSet.of(Role.BROKER, Role.REPLICA, Role.CLIENT, Role.GROUP, Role.MEMBER);
 
     /// @param owner the id of the element that the shape lies in; empty for none
-    private record Key(String owner, Class<?> type, List<@Nullable Object> look) {}
+    private record Key(String owner, Class<?> type, List<@Nullable Object> look) {
+        Key and(Object more) {
+            return new Key(owner, type, Arrays.asList(look, more));
+        }
+    }
 
     private MovingShapes() {}
 
@@ -76,14 +85,14 @@ final class MovingShapes {
     static Drawing between(Drawing here, Drawing there, double way) {
         double moved = StageMotion.eased(way / ARRIVED);
         Map<Key, Deque<Shape>> before = new LinkedHashMap<>();
-        List<DrawnElement> oldOwners = owners(here);
+        Iterator<Key> oldKeys = keys(here).iterator();
         for (Shape shape : here.shapes()) {
-            before.computeIfAbsent(key(shape, oldOwners), _ -> new ArrayDeque<>()).add(shape);
+            before.computeIfAbsent(oldKeys.next(), _ -> new ArrayDeque<>()).add(shape);
         }
         List<Shape> shapes = new ArrayList<>();
-        List<DrawnElement> owners = owners(there);
+        Iterator<Key> keys = keys(there).iterator();
         for (Shape shape : there.shapes()) {
-            Deque<Shape> alike = before.get(key(shape, owners));
+            Deque<Shape> alike = before.get(keys.next());
             Shape was = alike == null ? null : alike.poll();
             if (was != null) {
                 shapes.add(towards(was, shape, moved));
@@ -126,6 +135,38 @@ final class MovingShapes {
                 .filter(each -> CARDS.contains(each.role()) || each.role() == Role.RECORD)
                 .sorted(Comparator.comparingDouble(each -> each.bounds().area()))
                 .toList();
+    }
+
+    /// One for each shape, in their order.
+    private static List<Key> keys(Drawing drawing) {
+        List<DrawnElement> owners = owners(drawing);
+        List<Shape> shapes = drawing.shapes();
+        List<Key> keys = new ArrayList<>();
+        Map<Key, Integer> texts = new HashMap<>();
+        for (int i = 0; i < shapes.size(); i++) {
+            Key key = key(shapes.get(i), owners);
+            if (shapes.get(i) instanceof Shape.Label label) {
+                if (i > 0 && isPill(shapes.get(i - 1), label, owners)) {
+                    Key pill = keys.getLast().and(key.look());
+                    keys.set(i - 1, pill);
+                    key = new Key(pill.owner(), key.type(), pill.look());
+                } else {
+                    texts.merge(key, 1, Integer::sum);
+                }
+            }
+            keys.add(key);
+        }
+        // If a card gets or loses one of two equal texts, the wrong one could cross other lines.
+        return keys.stream()
+                .map(key -> texts.containsKey(key) ? key.and(texts.get(key)) : key)
+                .toList();
+    }
+
+    private static boolean isPill(Shape shape, Shape.Label text, List<DrawnElement> owners) {
+        return shape instanceof Shape.Plate plate
+                && plate.box().height() <= PILL_HEIGHT_MAX
+                && plate.box().contains(text.box().centreX(), text.box().centreY())
+                && owners.stream().noneMatch(each -> each.bounds().equals(plate.box()));
     }
 
     private static Key key(Shape shape, List<DrawnElement> owners) {

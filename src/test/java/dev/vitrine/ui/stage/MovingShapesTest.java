@@ -1,0 +1,66 @@
+package dev.vitrine.ui.stage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/// Texts stay readable between two layouts.
+final class MovingShapesTest {
+    /// Old shapes have faded out by then, and new ones have not begun to fade in.
+    private static final double HALFWAY = MovingShapes.ARRIVED / 2;
+
+    @Test
+    void pillMovesWithItsText() {
+        Drawing between = MovingShapes.between(pill(100, "stored"), pill(200, "stored"), HALFWAY);
+
+        assertThat(between.shapes()).isEqualTo(pill(150, "stored").shapes());
+    }
+
+    @Test
+    void pillFadesWithItsText() {
+        Drawing here = pill(100, "in sync: 1, 2");
+        Drawing there = pill(200, "in sync: 1, 2, 3");
+
+        assertThat(MovingShapes.between(here, there, HALFWAY).shapes()).isEmpty();
+        assertThat(MovingShapes.between(here, there, 0.9).shapes())
+                .hasSize(2)
+                .hasOnlyElementsOfType(Shape.Translucent.class);
+    }
+
+    @Test
+    void lineDoesNotCrossOthersToReachANewLineWithTheSameText() {
+        Drawing here = lines("Fay", "Ben", "Ann");
+        Drawing there = lines("Ann", "Fay", "Ben", "Ann");
+
+        List<Shape.Label> moving = MovingShapes.between(here, there, HALFWAY).labels();
+
+        assertThat(moving).extracting(Shape.Label::text).containsExactly("Fay", "Ben");
+    }
+
+    private static Drawing pill(double x, String text) {
+        DrawingBuilder drawing = builder();
+        drawing.pill(x, 50, text, Ink.GOOD_TEXT, true);
+        return drawing.drawing(400, 200);
+    }
+
+    private static Drawing lines(String... texts) {
+        DrawingBuilder drawing = builder();
+        for (int i = 0; i < texts.length; i++) {
+            drawing.label(10, 20 + 20 * i, texts[i], TextStyle.BODY, Ink.MUTED, Tint.of(Ink.CARD));
+        }
+        return drawing.drawing(400, 200);
+    }
+
+    private static DrawingBuilder builder() {
+        return new DrawingBuilder((text, _) -> 8 * text.length());
+    }
+}
