@@ -20,8 +20,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /// Runs Error Prone on sources that are compiled already. The compiler has one thread, and Error
-/// Prone takes five times as long as compiling. So each core checks a part of the files, against the
-/// classes of all.
+/// Prone takes five times as long as compiling. So each core checks a part of the files, against
+/// the classes of all.
 ///
 /// The arguments are `SOURCES STAMP CLASS_PATH FLAGS`. Error Prone is on the class path of this
 /// program. Any finding is printed, and the exit code is 1. After a check without findings, STAMP

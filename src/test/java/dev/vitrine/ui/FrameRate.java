@@ -3,8 +3,8 @@ package dev.vitrine.ui;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
-/// Gives the windows of the tests 20 frames a second, as on a slow laptop. At 60, layout and painting
-/// take two thirds of a journey's processor time.
+/// Gives the windows of the tests 20 frames a second, as on a slow laptop. At 60, layout and
+/// painting take two thirds of a journey's processor time.
 ///
 /// JUnit finds this class as a service, and calls it before JavaFX starts.
 public final class FrameRate implements LauncherSessionListener {

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 /// The drawings between two layouts of one zoom level. A shape that both have moves to its new
 /// place. The others fade: first the old ones out, and at the end the new ones in.
 ///
-/// Shapes have no ids. Two are the same if they look alike and lie in the same card, row or cell.
-/// A pill and its text move or fade together.
+/// Shapes have no ids. Two are the same if they look alike and lie in the same card, row or cell. A
+/// pill and its text move or fade together.
 final class MovingShapes {
     /// The share of the time after which all shapes have arrived.
     static final double ARRIVED = 0.75;
