@@ -292,7 +292,7 @@ public final class ChartsView implements View {
                 switch (of.kind()) {
                     case LEADER -> say("leaders change");
                     case IN_SYNC -> say("in-sync replicas change");
-                    case FENCING -> "fencing";
+                    case FENCING -> say("fencing");
                     default -> say(of.message());
                 };
         return new Pin(of.atMs(), of.seq(), rank(of), words);
