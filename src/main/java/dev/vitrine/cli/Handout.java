@@ -4,6 +4,7 @@ import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Player;
@@ -35,6 +36,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /// `handout LESSON`: a lesson as one HTML file for students.
@@ -144,8 +146,13 @@ final class Handout implements Callable<Integer> {
     /// Draws the stage in the light theme.
     private record SvgStage(LessonStage stage) implements LessonTranscript.Stage {
         @Override
-        public void begin(Step step) {
-            stage.begin(step);
+        public void begin(String number, Step step) {
+            stage.begin(number, step);
+        }
+
+        @Override
+        public void refer(List<Reference> references) {
+            stage.refer(references);
         }
 
         @Override

@@ -66,6 +66,24 @@ final class HandoutTest {
     }
 
     @Test
+    void pictureHasTheSignsThatItsTextRefersTo() throws IOException {
+        Files.writeString(
+                lesson,
+                LESSON.replace(
+                        "Offsets begin at 0.",
+                        "The shop knows its [last offset](told-offset: shop)."));
+        Path with = folder.resolve("with.html");
+        Path without = folder.resolve("without.html");
+        Path plain = Files.writeString(folder.resolve("plain.json"), LESSON);
+
+        assertThat(run("handout", lesson + "", "--language", "en", "-o", with + "")).isZero();
+        assertThat(run("handout", plain + "", "--language", "en", "-o", without + "")).isZero();
+
+        assertThat(Files.readString(with)).contains("offset of its last");
+        assertThat(Files.readString(without)).doesNotContain("offset of its last");
+    }
+
+    @Test
     void pageHasTextsAnswersAndTheStageOfTheLesson() throws IOException {
         Path page = folder.resolve("made").resolve("mine.html");
 

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Turn;
@@ -36,7 +37,10 @@ public final class LessonTranscript implements Audience {
 
     /// Draws the lesson's stage as SVG. Called on the player's thread.
     public interface Stage {
-        void begin(Step step);
+        /// @param number the chapter and the step: `2.3`
+        void begin(String number, Step step);
+
+        void refer(List<Reference> references);
 
         void follow(ViewDirective.Resolved directive);
 
@@ -89,7 +93,12 @@ public final class LessonTranscript implements Audience {
         question = Asked.NOTHING;
         turn = "";
         explanation = "";
-        stage.begin(step);
+        stage.begin(number, step);
+    }
+
+    @Override
+    public void onReferences(List<Reference> references) {
+        stage.refer(references);
     }
 
     @Override

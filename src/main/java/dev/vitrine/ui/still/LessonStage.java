@@ -1,7 +1,10 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Guidance;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Player;
@@ -13,6 +16,7 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.stage.StepNeeds;
 import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Palette;
 
@@ -25,6 +29,7 @@ import java.util.Set;
 /// Draws the stage of a lesson for its hand-out, as the lesson view shows it: with the contents of
 /// records, and only with labels that the lesson has explained.
 public final class LessonStage {
+    private final Lesson lesson;
     private final StillSnapshots snapshots;
     private final StageLayout layout = new StageLayout();
 
@@ -33,9 +38,15 @@ public final class LessonStage {
 
     private @Nullable Subject selected;
     private Guidance guidance = Guidance.NONE;
+    private List<Action> actions = List.of();
+    private List<Reference> references = List.of();
+
+    /// Null for a step without references.
+    private @Nullable StepNeeds needs;
 
     /// @param feed has all events of the player's cluster
     public LessonStage(Player player, SnapshotFeed feed) {
+        this.lesson = player.lesson();
         this.snapshots = new StillSnapshots(player, feed);
         List<Term> known = player.lesson().knows();
         this.terms = known == null ? null : EnumSet.noneOf(Term.class);
@@ -47,11 +58,31 @@ public final class LessonStage {
     }
 
     /// A step has begun. Its terms are explained from now on.
-    public void begin(Step step) {
+    ///
+    /// @param number the chapter and the step: `2.3`
+    public void begin(String number, Step step) {
         guidance = step.guidance();
+        actions = step.actions();
+        references = List.of();
+        needs = guidance.references().isEmpty() ? null : needsAt(number);
         if (terms != null) {
             terms.addAll(step.guidance().introduces());
         }
+    }
+
+    private StepNeeds needsAt(String number) {
+        if (lesson.isChallenge()) {
+            return StepNeeds.ofChallenge(lesson);
+        }
+        String[] parts = number.split("\\.");
+        return StepNeeds.of(
+                lesson.chapters().get(Integer.parseInt(parts[0]) - 1),
+                Integer.parseInt(parts[1]) - 1);
+    }
+
+    /// What the texts of the step refer to. Some signs are drawn only for a reference.
+    public void refer(List<Reference> all) {
+        references = all;
     }
 
     /// A step points at things.
@@ -71,7 +102,13 @@ public final class LessonStage {
     private Drawing drawAt(Snapshot snapshot, Palette palette, double width, double height) {
         layout.setOptions(
                 new StageOptions(
-                        true, terms == null ? EnumSet.allOf(Term.class) : terms, List.of()));
+                        true,
+                        terms == null ? EnumSet.allOf(Term.class) : terms,
+                        List.of(),
+                        actions,
+                        references,
+                        null));
+        layout.setNeeds(needs);
         DrawingInput input =
                 new DrawingInput(
                         snapshot,
