@@ -153,7 +153,7 @@ record ProducerNote(
         }
         // The number and its unit stay on one line.
         String amount = PartitionGauge.kilobytes(limit).replace(' ', '\u00a0');
-        String rule = say("No key: it picks a partition anew after %s", amount);
+        String rule = say("No key: it picks a partition again after %s", amount);
         List<CardPart> lines =
                 CardPart.Line.wrapped(
                         drawing, rule, TextStyle.STRONG, Ink.TEXT, CardNote.inner(width));
