@@ -304,7 +304,6 @@ public final class LessonLayout {
                                 model.questionProperty().get(), model.selectedProperty().get())));
         layout.setNeeds(StepPosition.needsIn(model).orElse(null));
         stage.pointOut(pointedOut());
-        lights.update();
     }
 
     /// Shows what a step points at.
@@ -366,7 +365,6 @@ public final class LessonLayout {
         if (isShown()) {
             view.setRoom((width, height) -> layout.showsRecords(next, width, height, measure));
             stage.show(next, atMs);
-            lights.update();
             view.show(next, atMs);
             if (!isPast) {
                 cause.take(next, model.termsProperty().get(), frameMs);

@@ -28,6 +28,7 @@ final class ReferenceLights {
         this.lesson = lesson;
         this.references = lesson.references();
         this.stage = stage;
+        stage.setOnDrawn(this::update);
         stage.addEventHandler(MouseEvent.MOUSE_MOVED, this::light);
         stage.addEventHandler(MouseEvent.MOUSE_EXITED, event -> references.litProperty().set(null));
     }
@@ -51,7 +52,7 @@ final class ReferenceLights {
     }
 
     /// The stage was drawn again. A phrase keeps its colour while its element is missing.
-    void update() {
+    private void update() {
         Map<Reference, Ink> before = references.inksProperty().get();
         Map<Reference, Ink> inks = new HashMap<>();
         for (Reference each : references.allProperty().get()) {

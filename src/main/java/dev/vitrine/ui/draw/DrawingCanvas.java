@@ -104,13 +104,11 @@ final class DrawingCanvas {
         Palette palette = look.theme().palette();
         GraphicsContext g = canvas.getGraphicsContext2D();
         g.save();
+        if (partly) {
+            clip(g, area, look);
+        }
         g.scale(look.resolution(), look.resolution());
         g.translate(0, -look.scrollY());
-        if (partly) {
-            g.beginPath();
-            g.rect(area.x(), area.y(), area.width(), area.height());
-            g.clip();
-        }
         g.setFill(palette.color(ground));
         // The last pixels of the canvas may lie partly outside the view.
         g.fillRect(0, look.scrollY(), look.width() + 1, look.height() + 1);
@@ -132,6 +130,19 @@ final class DrawingCanvas {
                     SCROLL_BAR);
         }
         g.restore();
+    }
+
+    /// JavaFX clips quickly only to a rectangle of exactly whole pixels. For any other shape it
+    /// paints and blends a mask of the whole canvas.
+    private static void clip(GraphicsContext g, Box area, Look look) {
+        double resolution = look.resolution();
+        g.beginPath();
+        g.rect(
+                Math.rint(area.x() * resolution),
+                Math.rint((area.y() - look.scrollY()) * resolution),
+                Math.rint(area.width() * resolution),
+                Math.rint(area.height() * resolution));
+        g.clip();
     }
 
     /// Rounds to whole pixels of the canvas.

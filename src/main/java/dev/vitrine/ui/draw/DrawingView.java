@@ -9,6 +9,7 @@ import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
@@ -33,6 +34,9 @@ import java.util.function.Consumer;
 /// button; with the keyboard focus here, Tab and the arrow keys move through the elements and Enter
 /// selects or presses. A drawing that is higher than the view scrolls. All methods are for the
 /// JavaFX thread.
+///
+/// All changes of one frame are drawn together, in the layout pass. A hidden view draws only when
+/// somebody asks for its [#drawing].
 public final class DrawingView extends Region {
     /// How long a request is on its way in the picture while the clock runs at full speed.
     public static final double TRAVEL_MS = 700;
@@ -53,7 +57,22 @@ public final class DrawingView extends Region {
     private final ObjectProperty<@Nullable Subject> selection =
             new SimpleObjectProperty<>(this, "selection");
 
+    private final ObservableValue<Boolean> isShown = Visibility.of(this);
+
+    /// It is not managed, so its layout does not lay out the window again.
+    private final Region canvasUpdater =
+            new Region() {
+                @Override
+                protected void layoutChildren() {
+                    if (isShown.getValue()) {
+                        drawIfOutdated();
+                    }
+                }
+            };
+
     private final DrawingCanvas canvas;
+    private boolean isOutdated;
+    private Runnable onDrawn = () -> {};
     private DrawingSource source;
     private Theme theme = Theme.DARK;
     private Snapshot snapshot = Snapshot.EMPTY;
@@ -83,7 +102,9 @@ public final class DrawingView extends Region {
     public DrawingView(DrawingSource source, Ink ground) {
         this.source = source;
         this.canvas = new DrawingCanvas(measure, ground);
-        getChildren().add(canvas.node());
+        canvasUpdater.setManaged(false);
+        getChildren().addAll(canvas.node(), canvasUpdater);
+        isShown.subscribe((before, now) -> redraw());
         setFocusTraversable(true);
         setAccessibleRole(AccessibleRole.PARENT);
         setAccessibleText(source.describe(snapshot));
@@ -136,6 +157,7 @@ public final class DrawingView extends Region {
 
     /// Whether an animation is running.
     public boolean isMoving() {
+        drawIfOutdated();
         return source.isMoving();
     }
 
@@ -152,6 +174,11 @@ public final class DrawingView extends Region {
     /// @param onAction carries out the action of a button
     public void setOnAction(Consumer<DrawingAction> onAction) {
         this.onAction = onAction;
+    }
+
+    /// @param onDrawn is called after each new drawing
+    public void setOnDrawn(Runnable onDrawn) {
+        this.onDrawn = onDrawn;
     }
 
     public void setTheme(Theme theme) {
@@ -192,12 +219,13 @@ public final class DrawingView extends Region {
 
     /// The current drawing, in pixels at 100 %.
     public Drawing drawing() {
+        drawIfOutdated();
         return drawing;
     }
 
     /// The centre of an element in this node's coordinates, for tests that click it.
     public @Nullable Point2D centreOf(String elementId) {
-        DrawnElement element = drawing.element(elementId);
+        DrawnElement element = drawing().element(elementId);
         return element == null
                 ? null
                 : new Point2D(element.bounds().centreX(), element.bounds().centreY() - scrollY);
@@ -205,17 +233,26 @@ public final class DrawingView extends Region {
 
     /// Paints everything again, so that the pixels do not depend on earlier drawings.
     public void repaint() {
+        drawIfOutdated();
         canvas.forget();
         canvas.show(drawing, drawing, look(getWidth(), getHeight()));
     }
 
-    /// Draws again, for example after the zoom changed.
+    /// Draws again before the next frame is painted, for example after the zoom changed.
     public void redraw() {
+        isOutdated = true;
+        if (isShown.getValue()) {
+            canvasUpdater.requestLayout();
+        }
+    }
+
+    private void drawIfOutdated() {
         double width = getWidth();
         double height = getHeight();
-        if (width <= 0 || height <= 0 || canvas.isEmpty()) {
+        if (!isOutdated || width <= 0 || height <= 0 || canvas.isEmpty()) {
             return;
         }
+        isOutdated = false;
         Drawing before = drawing;
         drawing = source.draw(moment(width, height), measure);
         scrollY = Math.clamp(scrollY, 0, Math.max(0, drawing.height() - height));
@@ -223,6 +260,7 @@ public final class DrawingView extends Region {
         if (getAccessibleText() == null || focusedElement == null) {
             setAccessibleText(source.describe(snapshot));
         }
+        onDrawn.run();
     }
 
     private DrawingInput moment(double width, double height) {
@@ -257,7 +295,7 @@ public final class DrawingView extends Region {
     // ---- the mouse -----------------------------------------------------------------------------
 
     private @Nullable DrawnElement at(double x, double y) {
-        return drawing.at(x, y + scrollY);
+        return drawing().at(x, y + scrollY);
     }
 
     private void hover(MouseEvent event) {
@@ -312,7 +350,7 @@ public final class DrawingView extends Region {
     private void scroll(ScrollEvent event) {
         Gesture.Kind kind = event.isShortcutDown() ? Gesture.Kind.ZOOM : Gesture.Kind.SCROLL;
         if (!move(kind, event.getX(), event.getY(), event.getDeltaX(), event.getDeltaY())
-                && drawing.height() > getHeight()) {
+                && drawing().height() > getHeight()) {
             scrollY -= event.getDeltaY();
             redraw();
         }
@@ -368,7 +406,7 @@ public final class DrawingView extends Region {
                 event.consume();
             }
         } else if (code == KeyCode.ENTER && focusedElement != null) {
-            press(drawing.element(focusedElement));
+            press(drawing().element(focusedElement));
             event.consume();
         } else if (code == KeyCode.ESCAPE && selection.get() != null) {
             selection.set(null);
@@ -404,7 +442,8 @@ public final class DrawingView extends Region {
     ///
     /// @return whether there was one; past the ends the window's next node gets the focus
     private boolean walk(int step) {
-        List<DrawnElement> stops = drawing.elements().stream().filter(DrawingView::isStop).toList();
+        List<DrawnElement> stops =
+                drawing().elements().stream().filter(DrawingView::isStop).toList();
         int at = -1;
         for (int i = 0; i < stops.size(); i++) {
             if (stops.get(i).id().equals(focusedElement)) {
