@@ -2,6 +2,8 @@ package dev.vitrine.fault;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// Kafka's names of its APIs. The index in the list is the API key
 /// (https://kafka.apache.org/protocol#protocol_api_keys).
@@ -41,18 +43,20 @@ final class RequestNames {
                             .strip()
                             .split("\\s+"));
 
+    private static final Map<String, String> BY_BARE_NAME =
+            NAMES.stream().collect(Collectors.toMap(RequestNames::bare, name -> name));
+
     /// The name as Kafka writes it, for any spelling: `FETCH`, `Fetch`, `listOffsets` or
     /// `list-offsets`.
     ///
     /// @throws FaultSyntaxException when Kafka has no such API
     static String nameOf(String text) {
-        String wanted = bare(text);
-        for (String name : NAMES) {
-            if (bare(name).equals(wanted)) {
-                return name;
-            }
+        String name = BY_BARE_NAME.get(bare(text));
+        if (name == null) {
+            throw new FaultSyntaxException(
+                    "Kafka has no API \"" + text + "\"; an example is FETCH");
         }
-        throw new FaultSyntaxException("Kafka has no API \"" + text + "\"; an example is FETCH");
+        return name;
     }
 
     /// @throws FaultSyntaxException when Kafka has no API of this name
@@ -66,11 +70,10 @@ final class RequestNames {
     }
 
     static boolean isApi(String text) {
-        String wanted = bare(text);
-        return NAMES.stream().anyMatch(name -> bare(name).equals(wanted));
+        return BY_BARE_NAME.containsKey(bare(text));
     }
 
     private static String bare(String name) {
-        return name.replaceAll("[-_]", "").toUpperCase(Locale.ROOT);
+        return name.replace("-", "").replace("_", "").toUpperCase(Locale.ROOT);
     }
 }

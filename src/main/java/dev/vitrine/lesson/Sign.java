@@ -106,6 +106,7 @@ public enum Sign {
     UNREAD_TOPIC("the words at a topic without a consumer"),
     AUTO_CREATE("whether a broker creates topics by itself");
 
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final String meaning;
 
     Sign(String meaning) {
@@ -114,7 +115,7 @@ public enum Sign {
 
     /// The sign as a lesson file names it: `high-watermark`.
     public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return word;
     }
 
     /// For the guide and for messages to the author of a lesson.

@@ -14,6 +14,9 @@ final class PluralRules {
 
     private final CompactNumberFormat format;
 
+    /// The suffixes of small numbers, or 0. The JDK parses the rules again for each number.
+    private final char[] known = new char[1_000];
+
     /// @param rules such as `one: i = 1; few: i = 2..4`
     /// @throws IllegalArgumentException if they have a mistake
     PluralRules(String rules) {
@@ -37,7 +40,18 @@ final class PluralRules {
 
     /// The index of the rule that the number matches, or of the last form if it matches none.
     synchronized int form(long number, int forms) {
-        String text = format.format(Math.abs(number));
-        return Math.min(text.charAt(text.length() - 1) - 'a', forms - 1);
+        long size = Math.abs(number);
+        if (size < 0 || size >= known.length) {
+            return Math.min(suffix(size) - 'a', forms - 1);
+        }
+        if (known[(int) size] == 0) {
+            known[(int) size] = suffix(size);
+        }
+        return Math.min(known[(int) size] - 'a', forms - 1);
+    }
+
+    private char suffix(long number) {
+        String text = format.format(number);
+        return text.charAt(text.length() - 1);
     }
 }

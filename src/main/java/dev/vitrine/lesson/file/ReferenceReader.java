@@ -139,11 +139,12 @@ final class ReferenceReader {
         if (word == null) {
             return null;
         }
-        String hint = SpellingSuggestion.hint(word, Sign.words());
         return Sign.called(word)
-                .orElseThrow(() ->
-                        new LessonFileException(
-                                source, written.at(), "there is no sign \"" + word + "\"" + hint));
+                .orElseThrow(() -> {
+                    String hint = SpellingSuggestion.hint(word, Sign.words());
+                    return new LessonFileException(
+                            source, written.at(), "there is no sign \"" + word + "\"" + hint);
+                });
     }
 
     private @Nullable Range offsets(Json.Str written, Matcher parts) {

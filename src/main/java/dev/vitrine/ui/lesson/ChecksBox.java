@@ -31,10 +31,14 @@ final class ChecksBox extends VBox {
                 List.of(model.checks(), model.languageProperty(), model.heldProperty())) {
             each.addListener(changed -> arrange());
         }
+        visibleProperty().subscribe(this::arrange);
         arrange();
     }
 
     private void arrange() {
+        if (!isVisible()) {
+            return;
+        }
         Label heading = new Label(say("This step checks"));
         heading.getStyleClass().add(Styles.STRONG);
         getChildren().setAll(heading);

@@ -8,7 +8,6 @@ import dev.vitrine.ui.model.LessonModel.Chapter;
 import javafx.beans.Observable;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
@@ -40,46 +39,51 @@ final class StepBars extends HBox {
         arrange();
     }
 
+    /// Uses the buttons again that are there: styling new ones takes long.
     private void arrange() {
-        getChildren().setAll(model.welcomeProperty().get() == null ? steps() : List.of());
-    }
-
-    private List<Node> steps() {
-        List<Node> bars = new ArrayList<>();
-        List<Chapter> chapters = List.copyOf(model.chapters());
+        List<Chapter> chapters =
+                model.welcomeProperty().get() == null ? List.copyOf(model.chapters()) : List.of();
+        int count = 0;
         for (int chapter = 1; chapter <= chapters.size(); chapter++) {
             Chapter each = chapters.get(chapter - 1);
             for (int step = 1; step <= each.steps(); step++) {
-                Button bar = bar(chapter, step, each);
-                if (step == 1 && chapter > 1) {
-                    HBox.setMargin(bar, new Insets(0, 0, 0, CHAPTER_GAP));
+                if (count == getChildren().size()) {
+                    getChildren().add(bar());
                 }
-                bars.add(bar);
+                show((Button) getChildren().get(count++), chapter, step, each);
             }
         }
-        return bars;
+        getChildren().remove(count, getChildren().size());
     }
 
-    private Button bar(int chapter, int step, Chapter of) {
+    private static Button bar() {
         Button bar = new Button();
-        bar.getStyleClass().add(LessonStyles.STEP);
+        bar.setTooltip(new Tooltip());
+        return bar;
+    }
+
+    private void show(Button bar, int chapter, int step, Chapter of) {
+        List<String> styles = new ArrayList<>(List.of("button", LessonStyles.STEP));
         int here = model.stepProperty().get();
         switch (of.progress()) {
-            case DONE -> bar.getStyleClass().add(LessonStyles.STEP_PAST);
+            case DONE -> styles.add(LessonStyles.STEP_PAST);
             case NOW -> {
                 if (step < here) {
-                    bar.getStyleClass().add(LessonStyles.STEP_PAST);
+                    styles.add(LessonStyles.STEP_PAST);
                 } else if (step == here) {
-                    bar.getStyleClass().add(LessonStyles.STEP_HERE);
+                    styles.add(LessonStyles.STEP_HERE);
                 }
             }
             case TO_COME -> {}
         }
+        if (!styles.equals(bar.getStyleClass())) {
+            bar.getStyleClass().setAll(styles);
+        }
+        HBox.setMargin(bar, step == 1 && chapter > 1 ? new Insets(0, 0, 0, CHAPTER_GAP) : null);
         String where = say("Chapter %d, step %d", chapter, step) + ": " + of.title();
         bar.setId("step-" + chapter + "-" + step);
         bar.setAccessibleText(where);
-        bar.setTooltip(new Tooltip(where));
+        bar.getTooltip().setText(where);
         bar.setOnAction(event -> actions.goTo(chapter, step));
-        return bar;
     }
 }
