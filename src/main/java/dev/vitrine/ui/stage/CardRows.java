@@ -160,7 +160,10 @@ final class CardRows {
             Ink hue = Ink.hue(content.hue(id));
             replicaShapes.add(ReplicaShape.of(content, palette, node, partition, extent, hue, on));
         } else {
-            label(card, y, partition, role, on);
+            double end = label(card, y, partition, role, on);
+            if (content.isExplored()) {
+                TopicName.add(drawing, subject, card.x() + padding(), y, end, measures.label());
+            }
             role(card, y, node, partition, role, on, signs);
             ReplicaView log = partition.log(node.id());
             if (log != null) {
@@ -249,7 +252,8 @@ final class CardRows {
         replicaShapes.add(ReplicaShape.of(content, palette, node, partition, extent, hue, on));
     }
 
-    private void label(Box card, double y, PartitionView partition, ReplicaRole role, Tint on) {
+    /// @return where it ends
+    private double label(Box card, double y, PartitionView partition, ReplicaRole role, Tint on) {
         TopicPartition id = partition.id();
         Ink ink =
                 switch (role) {
@@ -261,6 +265,6 @@ final class CardRows {
                 content.options().explains(Term.PARTITION)
                         ? drawing.fit(id, measures.labelWidth(), measures.label())
                         : drawing.fit(id.topic(), measures.labelWidth(), measures.label());
-        drawing.label(card.x() + measures.padding(), y, text, measures.label(), ink, on);
+        return drawing.label(card.x() + measures.padding(), y, text, measures.label(), ink, on);
     }
 }

@@ -4,6 +4,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
@@ -102,6 +103,10 @@ final class RecordRows {
         boolean isLarge = measures.hasLargeTitle();
         TextStyle style = isLarge ? TextStyle.HEADING : TextStyle.STRONG;
         double end = drawing.label(x, y, content.name(id), style, ink, on);
+        if (content.isExplored()) {
+            Subject.OfReplica row = new Subject.OfReplica(id.topic(), id.partition(), node.id());
+            TopicName.add(drawing, row, x, y, end, style);
+        }
         RoleWord role = RoleWord.of(content, node, partition, on).sized(isLarge);
         // A broker that is down follows nobody, and it may have been the leader.
         boolean hasRole = node.isUp() || partition.leader() == node.id();

@@ -3,6 +3,7 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.stage.StageButton;
@@ -66,6 +67,18 @@ class ExploredStageTest {
         assertThat(drawing.elements())
                 .filteredOn(element -> element.role() == DrawnElement.Role.REPLICA)
                 .hasSize(36);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "6"})
+    void clickOnTheNameOfATopicSelectsTheTopic(int partitions) {
+        orders(partitions);
+        Drawing drawing = draw(1_334, 630, null);
+        Box name = Objects.requireNonNull(drawing.element("topic-orders-0@2")).bounds();
+        assertThat(drawing.at(name.centreX(), name.centreY()).subject())
+                .isEqualTo(new Subject.OfTopic("orders"));
+        assertThat(drawing.at(name.right() + 4, name.centreY()).subject())
+                .isEqualTo(new Subject.OfReplica("orders", 0, 2));
     }
 
     @Test
