@@ -38,7 +38,9 @@ final class TrialJourneyTest {
                 "tryWith": [
                   { "button": "Send", "fields": ["key"], "slider": [1, 2],
                     "act": [{ "send": { "producer": "shop", "key": "Ann" } }] },
-                  { "button": "Kill broker {only}", "act": [{ "fault": "kill only" }] }] }] }] }
+                  { "button": "Kill broker {only}", "act": [{ "fault": "kill only" }] },
+                  { "button": "Set retention.ms", "slider": [60000, 90000, 120000],
+                    "act": [{ "configure": { "topic": "orders", "setting": "retention.ms", "value": 60000 } }] }] }] }] }
             """;
 
     @Test
@@ -70,6 +72,8 @@ final class TrialJourneyTest {
             });
             open.click("#try-1");
             Await.until("two records with the key", () -> cell(stage, 2).contains("Zoe"));
+            open.robot.drag("#try-3-slider .thumb").dropBy(400, 0);
+            Await.until("the setting of the slider", () -> "120000".equals(retention(open)));
             open.robot.type(KeyCode.DIGIT2);
             Await.until("the kill", () -> !open.window().model().snapshot().node(1).isUp());
 
@@ -78,6 +82,10 @@ final class TrialJourneyTest {
             open.click("#back-to-trial");
             Await.until("the controls again", () -> open.has("#try-1"));
         }
+    }
+
+    private static String retention(OpenWindow open) {
+        return open.window().model().snapshot().topic("orders").configs().get("retention.ms");
     }
 
     private static String cell(DrawingView stage, int offset) {
