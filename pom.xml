@@ -29,6 +29,7 @@
     <!-- The short run of the tests. The profile all changes these. -->
     <excludedGroups>slow</excludedGroups>
     <tests.forks>2</tests.forks>
+    <tests.order>alphabetical</tests.order>
     <tests.ran>Checked the source with Error Prone, NullAway and the formatter. Ran the short tests: unit tests, every lesson once, real clients, some journeys in the window, the golden pictures and some seeds. For the slow tests too, run: mvn -q verify -Pall</tests.ran>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
     <lint.directory>${project.build.directory}/lint</lint.directory>
@@ -363,7 +364,7 @@
           <useModulePath>false</useModulePath>
           <forkCount>${tests.forks}</forkCount>
           <!-- The same on every system, and no long test comes last. -->
-          <runOrder>alphabetical</runOrder>
+          <runOrder>${tests.order}</runOrder>
         </configuration>
       </plugin>
       <plugin>
@@ -663,8 +664,9 @@
       <id>all</id>
       <properties>
         <excludedGroups/>
-        <!-- Many slow tests wait for a live cluster: four at a time keep two cores busy. -->
-        <tests.forks>4</tests.forks>
+        <!-- Many slow tests wait for a live cluster: five at a time keep two cores busy. -->
+        <tests.forks>5</tests.forks>
+        <tests.order>reversealphabetical</tests.order>
         <tests.ran>Checked the source and the tests with Error Prone and the formatter. Ran the slow tests too.</tests.ran>
       </properties>
       <build>

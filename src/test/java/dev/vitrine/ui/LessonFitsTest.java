@@ -98,6 +98,8 @@ final class LessonFitsTest {
     void everythingIsInTheWindow(int width, int height, int percent, String language) {
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), language);
         Fx.on(() -> {
+            // Only its size matters here.
+            window.layout().stage().setVisible(false);
             window.appearance().setPercent(percent);
             window.scene().getRoot().resize(width, height);
             Texts.use(library.phrases());
@@ -153,6 +155,7 @@ final class LessonFitsTest {
     void everythingIsLargeAndInTheWindowInALecture(int width, int height, String language) {
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), language);
         Fx.on(() -> {
+            window.layout().stage().setVisible(true);
             window.appearance().setPercent(100);
             window.appearance().setLecture(true);
             window.lesson().setLecture(true);
