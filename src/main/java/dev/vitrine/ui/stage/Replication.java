@@ -120,7 +120,7 @@ record Replication(StageContent content, PartitionView partition) {
     String membersText() {
         String members = listed(partition.isr().stream().sorted().toList());
         return explainsMinimum()
-                ? say("in sync: %s (needs %s)", members, minimum())
+                ? say("in sync: %s (minimum %s)", members, minimum())
                 : say("in sync: %s", members);
     }
 

@@ -169,7 +169,7 @@ final class FailoverSignsTest {
 
         assertThat(draw(Sign.ISR).labels())
                 .extracting(Shape.Label::text)
-                .containsOnlyOnce("in sync: 1, 3 (needs 1)", "also in sync")
+                .containsOnlyOnce("in sync: 1, 3 (minimum 1)", "also in sync")
                 .doesNotContain("2 in sync, needs 1");
     }
 
