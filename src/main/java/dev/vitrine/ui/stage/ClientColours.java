@@ -8,16 +8,26 @@ import dev.vitrine.ui.theme.Ink;
 import java.util.List;
 
 /// The colours of clients and groups. They stay for the whole run, and the members of a group have
-/// the group's colour. Producers and consumers never share one. The hues of the first partitions
-/// come last.
+/// the group's colour. Producers and consumers never share one, and none has the hue of one of the
+/// first three partitions.
 final class ClientColours {
-    private static final List<Integer> WRITERS = List.of(4, 5, 0);
-    private static final List<Integer> READERS = List.of(3, 1, 2);
+    /// @param fill for marks
+    record Colour(Ink fill, Ink text) {}
+
+    private static final List<Colour> WRITERS = List.of(hue(4), own(Ink.SLATE), hue(5));
+    private static final List<Colour> READERS = List.of(hue(3), own(Ink.OLIVE), own(Ink.CYAN));
 
     private ClientColours() {}
 
-    /// For [Ink#hue] and [Ink#hueText].
-    static int hue(GroupView group) {
+    private static Colour hue(int number) {
+        return new Colour(Ink.hue(number), Ink.hueText(number));
+    }
+
+    private static Colour own(Ink ink) {
+        return new Colour(ink, ink);
+    }
+
+    static Colour of(GroupView group) {
         return READERS.get(Math.floorMod(group.ordinal(), READERS.size()));
     }
 
@@ -26,12 +36,12 @@ final class ClientColours {
         GroupView group = client.group();
         ClientView view = client.view();
         if (group != null) {
-            return Ink.hueText(hue(group));
+            return of(group).text();
         }
         if (view == null || view.run().ordinal() == ClientRun.UNKNOWN) {
             return Ink.MUTED;
         }
-        List<Integer> hues = view.produces() ? WRITERS : READERS;
-        return Ink.hueText(hues.get(view.run().ordinal() % hues.size()));
+        List<Colour> colours = view.produces() ? WRITERS : READERS;
+        return colours.get(view.run().ordinal() % colours.size()).text();
     }
 }

@@ -171,7 +171,7 @@ final class ClientColumns {
         Ink ink =
                 group == null
                         ? ClientColours.ink(clients.getFirst())
-                        : Ink.hueText(ClientColours.hue(group));
+                        : ClientColours.of(group).text();
         GroupHead head = new GroupHead(name, group, ink, content);
         List<ClientCard> cards = new ArrayList<>();
         if (!detail.countsMembers()) {

@@ -58,7 +58,7 @@ record GroupColumn(
     private static final int WAIT = 2;
 
     void draw(Box box, List<TopicPartition> ids) {
-        Ink ink = group == null ? Ink.MUTED : Ink.hueText(ClientColours.hue(group));
+        Ink ink = group == null ? Ink.MUTED : ClientColours.of(group).text();
         boolean rebalances = group != null && group.state().isRebalancing();
         Tint edge = Tint.of(rebalances ? Ink.WARNING : ink);
         Shape.Dash dash = group == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;

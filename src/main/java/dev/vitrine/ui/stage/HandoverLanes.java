@@ -164,9 +164,9 @@ record HandoverLanes(
                     SignMeaning.of(Sign.NOBODY_READS, Ink.WARNING_TEXT, ofGroup, partition));
             return;
         }
-        int hue = ClientColours.hue(group);
+        ClientColours.Colour colour = ClientColours.of(group);
         boolean isNew = handover.showsChange() && change.isNew(memberId);
-        Tint fill = isNew ? Tint.of(Ink.hueText(hue)) : Tint.mix(Ink.hue(hue), PALE, Ink.CARD);
+        Tint fill = isNew ? Tint.of(colour.text()) : Tint.mix(colour.fill(), PALE, Ink.CARD);
         drawing.add(new Shape.Plate(box, RADIUS, fill, null, 0, Shape.Dash.SOLID));
         String who = change.nameOf(memberId);
         List<String> words = new ArrayList<>(work(id, memberId, from, to));
@@ -177,7 +177,7 @@ record HandoverLanes(
                 name,
                 who,
                 box,
-                SignMeaning.of(Sign.READERS, Ink.hueText(hue), ofGroup, client, partition));
+                SignMeaning.of(Sign.READERS, colour.text(), ofGroup, client, partition));
     }
 
     /// What a busy member works on, from the longest text to the shortest; nothing for the others.

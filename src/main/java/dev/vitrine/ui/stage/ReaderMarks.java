@@ -54,7 +54,7 @@ final class ReaderMarks {
     /// @param reads the latest ones that have arrived, oldest first
     /// @param passed it has read or skipped the records before this offset
     /// @param knownFrom from this offset on a record without a read was never read
-    /// @param hue for its marks
+    /// @param colour for its marks
     record Reader(
             GroupView group,
             long next,
@@ -64,7 +64,7 @@ final class ReaderMarks {
             List<Read> reads,
             long passed,
             long knownFrom,
-            int hue) {
+            ClientColours.Colour colour) {
         /// Whether its consumers read with `read_committed`.
         boolean skipsAborted() {
             return has(clients, Forms.ISOLATION, READ_COMMITTED);
@@ -85,11 +85,11 @@ final class ReaderMarks {
         }
 
         Ink ink() {
-            return Ink.hue(hue);
+            return colour.fill();
         }
 
         Ink textInk() {
-            return Ink.hueText(hue);
+            return colour.text();
         }
     }
 
@@ -103,13 +103,13 @@ final class ReaderMarks {
         List<Reader> readers = new ArrayList<>();
         for (GroupView group : content.groups()) {
             if (content.readingGroups().of(id).contains(group.name())) {
-                readers.add(reader(group, id, ClientColours.hue(group)));
+                readers.add(reader(group, id, ClientColours.of(group)));
             }
         }
         return readers;
     }
 
-    private Reader reader(GroupView group, TopicPartition id, int hue) {
+    private Reader reader(GroupView group, TopicPartition id, ClientColours.Colour colour) {
         List<ClientView> clients =
                 content.snapshot().clients().stream()
                         .filter(client -> client.group().equals(group.name()))
@@ -146,7 +146,7 @@ final class ReaderMarks {
                 reads,
                 passed,
                 knownFrom,
-                hue);
+                colour);
     }
 
     /// The first record that has not arrived at the consumer in the picture; otherwise `next`. The

@@ -50,7 +50,11 @@ public enum Ink {
     HUE_3_TEXT,
     HUE_4_TEXT,
     HUE_5_TEXT,
-    HUE_6_TEXT;
+    HUE_6_TEXT,
+    /// For clients, as a fill and as text. No partition has them.
+    OLIVE,
+    CYAN,
+    SLATE;
 
     /// Hues there are; partitions beyond share them.
     public static final int HUES = 6;

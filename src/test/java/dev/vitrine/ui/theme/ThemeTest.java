@@ -43,6 +43,7 @@ class ThemeTest {
         List<Ink> texts = new ArrayList<>(List.of(Ink.TEXT, Ink.MUTED, Ink.WARNING_TEXT));
         texts.add(Ink.GOOD_TEXT);
         texts.add(Ink.DANGER_TEXT);
+        texts.addAll(List.of(Ink.OLIVE, Ink.CYAN, Ink.SLATE));
         for (int hue = 0; hue < Ink.HUES; hue++) {
             texts.add(Ink.hueText(hue));
         }
