@@ -12,6 +12,7 @@ import dev.vitrine.wire.ErrorCodes;
 import dev.vitrine.wire.Frames;
 import dev.vitrine.wire.MalformedFrame;
 import dev.vitrine.wire.RequestSummary;
+import dev.vitrine.wire.Senders;
 import dev.vitrine.wire.TextTooLong;
 
 import org.apache.kafka.common.Uuid;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -149,7 +151,8 @@ final class Connections implements ApiRequest.Answer {
                         about.text(),
                         about.partitions(),
                         about.group(),
-                        about.topics()));
+                        about.topics(),
+                        connection.fromNode == Event.OUTSIDE ? Senders.of(request.body()) : null));
         ApiRequest call = new ApiRequest(request, id, connection.peer.address(), this);
         connection.call = call;
         env.transport().mute(id);
@@ -214,8 +217,15 @@ final class Connections implements ApiRequest.Answer {
                         request.correlationId(),
                         bytes,
                         body == null ? 0 : RequestSummary.recordBytes(body),
-                        body == null ? 0 : RequestSummary.records(body),
+                        records(request, body),
                         (body == null ? Errors.NONE : ErrorCodes.first(body)).name()));
+    }
+
+    private static int records(Frames.Request request, @Nullable ApiMessage response) {
+        if (request.body() instanceof ProduceRequestData produce) {
+            return Senders.acknowledged(produce, response);
+        }
+        return response == null ? 0 : RequestSummary.records(response);
     }
 
     @Override

@@ -576,6 +576,8 @@ public sealed interface Event {
     /// @param group the group that it is about, the first if there are several; empty for none
     /// @param topics the topics that it names without partitions, the first [#PARTITIONS_NAMED_MAX]
     ///   of them
+    /// @param sender null when the request tells nothing about its client, and in recordings up to
+    ///   version 8
     record RequestReceived(
             int node,
             long atMs,
@@ -589,12 +591,45 @@ public sealed interface Event {
             String subject,
             Map<String, List<Integer>> partitions,
             String group,
-            List<String> topics)
+            List<String> topics,
+            @Nullable Sender sender)
             implements Event {
         /// Recordings up to version 5 have no `group` and no `topics`.
         public RequestReceived {
             group = Objects.requireNonNullElse(group, "");
             topics = Objects.requireNonNullElse(topics, List.of());
+        }
+
+        /// A request that tells nothing about its client.
+        public RequestReceived(
+                int node,
+                long atMs,
+                long connection,
+                int fromNode,
+                String clientId,
+                String api,
+                int version,
+                int correlationId,
+                int bytes,
+                String subject,
+                Map<String, List<Integer>> partitions,
+                String group,
+                List<String> topics) {
+            this(
+                    node,
+                    atMs,
+                    connection,
+                    fromNode,
+                    clientId,
+                    api,
+                    version,
+                    correlationId,
+                    bytes,
+                    subject,
+                    partitions,
+                    group,
+                    topics,
+                    null);
         }
 
         /// A request that names partitions, or nothing.
@@ -625,6 +660,39 @@ public sealed interface Event {
                     "",
                     List.of());
         }
+
+        /// The same with another name for its client.
+        public RequestReceived from(String client) {
+            return client.equals(clientId)
+                    ? this
+                    : new RequestReceived(
+                            node,
+                            atMs,
+                            connection,
+                            fromNode,
+                            client,
+                            api,
+                            version,
+                            correlationId,
+                            bytes,
+                            subject,
+                            partitions,
+                            group,
+                            topics,
+                            sender);
+        }
+    }
+
+    /// What a request of a producer or of a group's member tells about its client. A text that it
+    /// does not have is empty.
+    ///
+    /// @param acks of a Produce request: `0`, `1` or `all`
+    record Sender(String memberId, String transactionalId, long producerId, String acks) {
+        public static final long NO_PRODUCER_ID = -1;
+
+        public static Sender member(String id) {
+            return new Sender(id, "", NO_PRODUCER_ID, "");
+        }
     }
 
     /// Partitions, or topics, that one request names in its event.
@@ -634,7 +702,8 @@ public sealed interface Event {
     ///
     /// @param bytes of its frame; 0 when it was handled and no answer was due
     /// @param recordBytes of the records in it: 0 for a Fetch that found nothing new
-    /// @param records how many there are; 0 in recordings of version 3, which did not count them
+    /// @param records how many there are, without markers; 0 in recordings of version 3. For
+    ///   Produce how many it acknowledges; 0 up to version 8
     /// @param error Kafka's name of the first error in it, or `NONE`
     record ResponseSent(
             int node,
@@ -654,6 +723,24 @@ public sealed interface Event {
 
         public boolean hasError() {
             return !error.isEmpty() && !error.equals(NO_ERROR);
+        }
+
+        /// The same with another name for its client.
+        public ResponseSent to(String client) {
+            return client.equals(clientId)
+                    ? this
+                    : new ResponseSent(
+                            node,
+                            atMs,
+                            connection,
+                            toNode,
+                            client,
+                            api,
+                            correlationId,
+                            bytes,
+                            recordBytes,
+                            records,
+                            error);
         }
 
         /// One without records.

@@ -6,6 +6,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.ActivityLog;
 import dev.vitrine.projection.snapshot.ClientMetadataFold;
+import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClientRunsFold;
 import dev.vitrine.projection.snapshot.ClientsFold;
 import dev.vitrine.projection.snapshot.Copyable;
@@ -42,6 +43,7 @@ public final class Projector implements Copyable {
     private final TopicsFold topics = new TopicsFold(activity, nodes);
     private final ClientRunsFold runs = new ClientRunsFold();
     private final ClientsFold clients = new ClientsFold(activity, runs);
+    private final ClientNames names = new ClientNames(clients);
     private final DeliveriesFold deliveries = new DeliveriesFold(topics);
     private final MessagesFold messages = new MessagesFold();
     private final FrameTrafficFold traffic = new FrameTrafficFold();
@@ -52,12 +54,15 @@ public final class Projector implements Copyable {
     private long atMs;
     private long events;
 
-    public void apply(Event event) {
+    public void apply(Event emitted) {
         events++;
-        atMs = Math.max(atMs, event.atMs());
-        if (!groups.isOutdated(event)) {
+        atMs = Math.max(atMs, emitted.atMs());
+        Event event = emitted;
+        if (!groups.isOutdated(emitted)) {
+            event = names.named(emitted, this::known);
             fold(event);
         }
+        names.timePassed(atMs);
         groups.timePassed(atMs);
         clients.timePassed(atMs);
         diagnostics.apply(event, nodes.controller(), atMs);
@@ -159,7 +164,11 @@ public final class Projector implements Copyable {
             }
             case Event.TransactionalIdExpired e -> transactions.expired(e);
             case Event.ReadReplicaNamed e -> clients.sentToReplica(e);
-            case Event.ClientConnected e -> clients.connected(e);
+            case Event.ClientConnected e -> {
+                if (!names.follows(e.node(), e.connection())) {
+                    clients.connected(e);
+                }
+            }
             case Event.ClientDisconnected e -> {
                 clients.disconnected(e.node(), e.connection(), e.atMs());
                 messages.disconnected(e.node(), e.connection(), e.atMs());
@@ -168,7 +177,9 @@ public final class Projector implements Copyable {
             case Event.ClientHungUp e -> clients.hungUp(e, nodes.text(e.node()), traffic.isStill());
             case Event.RequestReceived e -> {
                 List<TopicPartition> about = known(e.partitions());
-                clients.requested(e, about);
+                if (!names.isUndecided(e.node(), e.connection())) {
+                    clients.requested(e, about);
+                }
                 if (RequestApi.of(e.api()) == RequestApi.PRODUCE && clients.isFromOutside(e)) {
                     topics.fedFromOutside(about);
                 }
@@ -181,7 +192,7 @@ public final class Projector implements Copyable {
                 messages.answered(e);
                 deliveries.answered(e);
             }
-            case Event.FrameParked e -> traffic.parked(e, clients.nameOf(e.node(), e.connection()));
+            case Event.FrameParked e -> traffic.parked(e, names.nameOf(e.node(), e.connection()));
             case Event.FrameMovedOn e -> {
                 if (e.way() == Event.Way.SWALLOWED) {
                     activity.emit(

@@ -47,7 +47,8 @@ public final class RecordingFile {
     /// - 6: commit ed1f3ed3
     /// - 7: commit 29b7f2f5
     /// - 8: has `SegmentsChanged`, a producer's newest records, and whether a client crashed
-    static final int VERSION = 8;
+    /// - 9: has the `sender` of a request
+    static final int VERSION = 9;
 
     /// The oldest version that can be read: the first release.
     static final int OLDEST = 3;

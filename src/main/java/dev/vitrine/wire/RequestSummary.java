@@ -164,7 +164,7 @@ public final class RequestSummary {
         return sum(response, BaseRecords::sizeInBytes);
     }
 
-    /// The number of records in a response, according to its batch headers.
+    /// The number of records in a response, according to its batch headers. Markers are none.
     public static int records(ApiMessage response) {
         return sum(response, RequestSummary::count);
     }
@@ -187,7 +187,7 @@ public final class RequestSummary {
         if (records instanceof Records read) {
             for (RecordBatch batch : read.batches()) {
                 Integer its = batch.countOrNull();
-                count += its == null ? 0 : its;
+                count += its == null || batch.isControlBatch() ? 0 : its;
             }
         }
         return count;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vitrine.projection.snapshot.GroupState;
+import dev.vitrine.projection.snapshot.Snapshot;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,6 +68,16 @@ class OutsideClientsTest {
             untilMembersOwn(topic, 2, owned -> owned == PARTITIONS / 2);
             produce(topic, 40, 80);
             untilCommitted(topic, 80);
+            Snapshot both = kafka.now();
+            assertThat(both.group(topic).members())
+                    .as("a client for each, though both are rdkafka")
+                    .extracting(member -> both.client(member.clientId()))
+                    .doesNotHaveDuplicates()
+                    .allSatisfy(client -> {
+                        assertThat(client.produces()).isFalse();
+                        assertThat(client.reads()).contains(topic);
+                        assertThat(client.outside().read()).isPositive();
+                    });
 
             second.leave();
             untilMembersOwn(topic, 1, owned -> owned == PARTITIONS);

@@ -139,6 +139,21 @@ class RecordingFormatTest {
         }
     }
 
+    @Test
+    void aRequestOfVersion8TellsNothingAboutItsSender() {
+        Event read =
+                EventJson.readOlder(
+                        """
+                        {"type":"RequestReceived","node":1,"atMs":2,"connection":3,"fromNode":-1,\
+                        "clientId":"a","api":"Heartbeat","version":4,"correlationId":5,"bytes":6,\
+                        "subject":"g","partitions":{},"group":"g","topics":[]}\
+                        """,
+                        8);
+        assertThat((Event.RequestReceived) read)
+                .returns("g", Event.RequestReceived::group)
+                .returns(null, Event.RequestReceived::sender);
+    }
+
     /// Older requests name their group and topics only in a text.
     @Test
     void anOlderRequestHasItsGroupAndTopics() {

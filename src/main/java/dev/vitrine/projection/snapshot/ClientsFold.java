@@ -12,43 +12,17 @@ import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// The clients of the brokers. A lesson's clients report themselves. Outside clients are known only
-/// from their requests, which also show whether they produce or consume.
+/// from their requests, which also show whether they produce or consume. [ClientNames] says which
+/// connections are whose.
 public final class ClientsFold implements Copyable {
-    private static final Set<RequestApi> CONSUME =
-            Set.of(
-                    RequestApi.FETCH,
-                    RequestApi.JOIN_GROUP,
-                    RequestApi.CONSUMER_GROUP_HEARTBEAT,
-                    RequestApi.SHARE_FETCH);
-    private static final Set<RequestApi> ADMINISTER =
-            Set.of(
-                    RequestApi.CREATE_TOPICS,
-                    RequestApi.DELETE_TOPICS,
-                    RequestApi.CREATE_PARTITIONS,
-                    RequestApi.DELETE_RECORDS,
-                    RequestApi.DELETE_GROUPS,
-                    RequestApi.ALTER_CONFIGS,
-                    RequestApi.INCREMENTAL_ALTER_CONFIGS,
-                    RequestApi.DESCRIBE_CONFIGS,
-                    RequestApi.DESCRIBE_CLUSTER,
-                    RequestApi.DESCRIBE_GROUPS,
-                    RequestApi.DESCRIBE_LOG_DIRS,
-                    RequestApi.DESCRIBE_QUORUM,
-                    RequestApi.ELECT_LEADERS,
-                    RequestApi.LIST_GROUPS,
-                    RequestApi.ALTER_PARTITION_REASSIGNMENTS,
-                    RequestApi.LIST_PARTITION_REASSIGNMENTS);
-
     private static final long FORGET_EVERY_MS = 500;
 
     private final ActivityLog activity;
@@ -72,7 +46,7 @@ public final class ClientsFold implements Copyable {
     record Wire(int node, long connection) {}
 
     public void started(Event.ClientStarted event) {
-        Client client = new Client(event.client(), true);
+        Client client = new Client(event.client(), null);
         client.produces = event.kind() == Event.ClientKind.PRODUCER;
         client.consumes = event.kind() == Event.ClientKind.CONSUMER;
         client.topics = event.topics();
@@ -141,6 +115,24 @@ public final class ClientsFold implements Copyable {
         return client != null && client.inApp && client.goneAtMs == ClientView.HERE;
     }
 
+    boolean isInApp(String name) {
+        Client client = clients.get(name);
+        return client != null && client.inApp;
+    }
+
+    /// Whether a client id belongs to the app.
+    boolean isReserved(String clientId) {
+        return isHidden(clientId) || isInApp(clientId);
+    }
+
+    boolean has(String name) {
+        return clients.containsKey(name);
+    }
+
+    boolean isLeftBehind(Wire wire) {
+        return leftBehind.contains(wire);
+    }
+
     /// Whether a request comes from a client that the app has not started.
     public boolean isFromOutside(Event.RequestReceived event) {
         Client client = clients.get(event.clientId());
@@ -193,23 +185,45 @@ public final class ClientsFold implements Copyable {
                 || leftBehind.contains(new Wire(event.node(), event.connection()))) {
             return;
         }
-        Client client = seen(event.clientId(), event.atMs());
+        attach(new ClientConnection(event), event.clientId(), event.atMs());
+    }
+
+    /// Gives a connection to the client with a name, which may be new.
+    ///
+    /// @return false if there is no room for it, or if it was closed in a pause
+    boolean attach(ClientConnection connection, String name, long atMs) {
+        Client client =
+                isLeftBehind(connection.wire) ? null : seen(name, connection.clientId, atMs);
         if (client == null || connections.size() >= SnapshotLimits.CONNECTIONS_MAX) {
-            return;
+            return false;
         }
-        client.software = event.software();
-        connections.put(new Wire(event.node(), event.connection()), event.clientId());
-        client.link(event.node()).connections++;
+        client.software = connection.software.isEmpty() ? client.software : connection.software;
+        connections.put(connection.wire, name);
+        client.link(connection.wire.node()).connections++;
+        if (client.outside != null) {
+            client.outside.actsAs(connection.role, connection.group);
+        }
+        return true;
+    }
+
+    /// Removes a client whose connections have all turned out to be another one's.
+    void forget(String name) {
+        clients.remove(name);
     }
 
     /// The client of a connection; empty for a node, a hidden client, or an unknown one.
-    public String nameOf(int node, long connection) {
+    String nameOf(int node, long connection) {
         return connections.getOrDefault(new Wire(node, connection), "");
     }
 
     public void disconnected(int node, long connection, long atMs) {
-        leftBehind.remove(new Wire(node, connection));
-        Client client = removeConnection(node, connection);
+        Wire wire = new Wire(node, connection);
+        leftBehind.remove(wire);
+        detach(wire, atMs);
+    }
+
+    void detach(Wire wire, long atMs) {
+        Client client = removeConnection(wire.node(), wire.connection());
         if (client != null && client.isDisconnected()) {
             client.goneAtMs = atMs;
             client.gone = Message.of("left");
@@ -253,7 +267,8 @@ public final class ClientsFold implements Copyable {
         }
         leftBehind.add(wire);
         removeConnection(event.node(), event.connection());
-        Client client = clients.containsKey(name) ? clients.get(name) : seen(name, event.atMs());
+        Client client =
+                clients.containsKey(name) ? clients.get(name) : seen(name, name, event.atMs());
         if (client == null || client.inApp) {
             // A lesson's clients run in the cluster's time, so one that disconnects is being
             // stopped.
@@ -299,7 +314,7 @@ public final class ClientsFold implements Copyable {
                 || leftBehind.contains(new Wire(event.node(), event.connection()))) {
             return;
         }
-        Client client = seen(event.clientId(), event.atMs());
+        Client client = seen(event.clientId(), event.clientId(), event.atMs());
         if (client == null) {
             return;
         }
@@ -309,15 +324,18 @@ public final class ClientsFold implements Copyable {
         link.lastApi = event.api();
         link.lastAtMs = event.atMs();
         link.rate.add(event.atMs(), 1);
-        RequestApi api = RequestApi.of(event.api());
-        if (api == RequestApi.PRODUCE) {
+        ClientRole role = ClientRole.of(event);
+        if (client.outside != null) {
+            client.outside.requested(event, role, about);
+        }
+        if (role == ClientRole.PRODUCER) {
             client.produces = true;
             runs.produced(client.name);
             link.produced.seen(about, event.atMs());
-        } else if (CONSUME.contains(api)) {
+        } else if (role == ClientRole.CONSUMER) {
             client.consumes = true;
             link.fetched.seen(about, event.atMs());
-        } else if (ADMINISTER.contains(api)) {
+        } else if (role == ClientRole.ADMIN) {
             client.administers = true;
         }
     }
@@ -327,14 +345,19 @@ public final class ClientsFold implements Copyable {
         if (client != null && event.hasError()) {
             client.errors.add(event.error());
         }
+        if (client != null && client.outside != null) {
+            client.outside.answered(event);
+        }
     }
 
     /// Each member has a client id. That shows the group of an outside client.
     public void onGroupChanged(String group, List<Event.GroupMember> members) {
         for (Event.GroupMember member : members) {
             Client client = clients.get(member.clientId());
-            if (client != null && !client.inApp) {
+            if (client != null && client.outside != null) {
                 client.group = group;
+                client.outside.actsAs(ClientRole.CONSUMER, group);
+                client.outside.assigned(member);
             }
         }
     }
@@ -344,7 +367,7 @@ public final class ClientsFold implements Copyable {
         return clientId.startsWith(SnapshotLimits.HIDDEN_CLIENT_PREFIX);
     }
 
-    private @Nullable Client seen(String name, long atMs) {
+    private @Nullable Client seen(String name, String clientId, long atMs) {
         Client known = clients.get(name);
         if (known != null) {
             if (!known.inApp && known.goneAtMs != ClientView.HERE) {
@@ -367,7 +390,7 @@ public final class ClientsFold implements Copyable {
             }
             return null;
         }
-        Client client = new Client(name, false);
+        Client client = new Client(name, new OutsideClientFold(clientId));
         clients.put(name, client);
         emitJoined(name, atMs);
         return client;
@@ -403,6 +426,7 @@ public final class ClientsFold implements Copyable {
     private static final class Client implements Copyable {
         final String name;
         final boolean inApp;
+        final @Nullable OutsideClientFold outside;
         final Map<Integer, LinkFold> links = new TreeMap<>();
         boolean produces;
         boolean consumes;
@@ -425,9 +449,11 @@ public final class ClientsFold implements Copyable {
         final Counts requests = new Counts();
         final Counts errors = new Counts();
 
-        Client(String name, boolean inApp) {
+        /// @param outside null for a client of the app
+        Client(String name, @Nullable OutsideClientFold outside) {
             this.name = name;
-            this.inApp = inApp;
+            this.inApp = outside == null;
+            this.outside = outside;
         }
 
         /// Whether an outside client closed its last connection and is still shown as here.
@@ -446,14 +472,21 @@ public final class ClientsFold implements Copyable {
                     links.entrySet().stream()
                             .map(entry -> entry.getValue().view(entry.getKey(), nowMs))
                             .toList();
+            boolean reads =
+                    consumes
+                            || (outside != null
+                                    && outside.seemsToConsume()
+                                    && !produces
+                                    && !administers);
+            String itsGroup = outside != null && reads ? outside.group() : group;
             return new ClientView(
                     name,
                     inApp,
                     produces,
-                    consumes,
+                    reads,
                     administers,
                     topics,
-                    group,
+                    itsGroup,
                     settings,
                     software,
                     goneAtMs,
@@ -466,7 +499,8 @@ public final class ClientsFold implements Copyable {
                     requests.view(),
                     errors.view(),
                     delivery,
-                    runs.view(name, produces, group));
+                    runs.view(name, produces, itsGroup),
+                    outside == null ? null : outside.view());
         }
     }
 
@@ -487,57 +521,6 @@ public final class ClientsFold implements Copyable {
                 view = made;
             }
             return made;
-        }
-    }
-
-    private static final class LinkFold implements Copyable {
-        final Rate rate = new Rate();
-        final Partitions produced = new Partitions();
-        final Partitions fetched = new Partitions();
-        int connections;
-        String lastApi = "";
-        long lastAtMs;
-
-        Snapshot.Link view(int node, long nowMs) {
-            return new Snapshot.Link(
-                    node,
-                    connections,
-                    produced.fresh(nowMs),
-                    fetched.fresh(nowMs),
-                    rate.perSecond(nowMs),
-                    lastApi,
-                    lastAtMs);
-        }
-    }
-
-    /// Partitions that recent requests named.
-    private static final class Partitions implements Copyable {
-        private final Map<TopicPartition, Long> seenAtMs = new TreeMap<>();
-
-        void seen(List<TopicPartition> about, long atMs) {
-            if (seenAtMs.size() >= SnapshotLimits.LINK_PARTITIONS_MAX) {
-                seenAtMs.values().removeIf(seenMs -> isStale(seenMs, atMs));
-            }
-            for (TopicPartition id : about) {
-                if (seenAtMs.size() < SnapshotLimits.LINK_PARTITIONS_MAX
-                        || seenAtMs.containsKey(id)) {
-                    seenAtMs.put(id, atMs);
-                }
-            }
-        }
-
-        List<TopicPartition> fresh(long nowMs) {
-            List<TopicPartition> fresh = new ArrayList<>();
-            seenAtMs.forEach((id, atMs) -> {
-                if (!isStale(atMs, nowMs)) {
-                    fresh.add(id);
-                }
-            });
-            return List.copyOf(fresh);
-        }
-
-        private static boolean isStale(long atMs, long nowMs) {
-            return nowMs - atMs > SnapshotLimits.LINK_FRESH_MS;
         }
     }
 }

@@ -477,12 +477,14 @@ public record Snapshot(
     /// A client, as the brokers report it and, in the app, as it reports itself. Nodes are not
     /// clients.
     ///
-    /// @param name its client id
+    /// @param name its client id; with a number, as in `rdkafka #2`, if another client has that id.
+    ///   Members, requests and causes in a snapshot have this name too
     /// @param inApp whether the lesson started it; others come from outside
-    /// @param produces whether it sent Produce, or was started to
-    /// @param consumes whether it sent Fetch or joined a group, or was started to
+    /// @param produces whether it sent a producer's request, or was started to
+    /// @param consumes whether it sent a consumer's request, or was started to
     /// @param administers whether it sent an administrator's request
-    /// @param topics the topics that an in-app client was started with, empty for others
+    /// @param topics the topics that an in-app client was started with, empty for others; see
+    ///   [#writes] and [#reads]
     /// @param group its group, empty when it has none
     /// @param settings what its card shows, in order
     /// @param goneAtMs when it stopped or closed its last connection; [#HERE] while it is here
@@ -494,6 +496,7 @@ public record Snapshot(
     /// @param requests how many the brokers received from it, by Kafka's names of their APIs
     /// @param errors how many responses had an error, by Kafka's names of the first error in each
     /// @param delivery what became of a producer's newest send
+    /// @param outside null for a client of the app
     public record ClientView(
             String name,
             boolean inApp,
@@ -514,8 +517,30 @@ public record Snapshot(
             Map<String, Long> requests,
             Map<String, Long> errors,
             Delivery delivery,
-            ClientRun run) {
+            ClientRun run,
+            @Nullable OutsideClient outside) {
         public static final long HERE = -1;
+
+        /// As its requests have it. Faults name a client by it.
+        public String clientId() {
+            return outside == null ? name : outside.clientId();
+        }
+
+        /// The topics that it writes to, whether it runs in the app or outside.
+        public List<String> writes() {
+            if (outside != null) {
+                return outside.writes();
+            }
+            return produces ? topics : List.of();
+        }
+
+        /// The topics that it reads, likewise.
+        public List<String> reads() {
+            if (outside != null) {
+                return outside.reads();
+            }
+            return consumes ? topics : List.of();
+        }
 
         /// Its topics as a text: `orders, payments`.
         public String topic() {
@@ -547,7 +572,8 @@ public record Snapshot(
                     requests,
                     errors,
                     delivery,
-                    run);
+                    run,
+                    outside);
         }
 
         /// Whether it is a producer that wants no answer: with acks=0 nobody acknowledges anything.
@@ -631,6 +657,7 @@ public record Snapshot(
         }
     }
 
+    /// @param clientId the [ClientView#name] of its client
     public record MemberView(String memberId, String clientId, List<TopicPartition> assignment) {}
 
     /// @param committed the next offset the group will read, [#UNKNOWN] before its first commit

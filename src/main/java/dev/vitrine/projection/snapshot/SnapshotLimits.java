@@ -42,6 +42,9 @@ public final class SnapshotLimits {
     /// Clients shown; more are left out, and one activity line says so.
     public static final int CLIENTS_MAX = 200;
 
+    /// Topics named of an outside client, in each direction; more are left out.
+    public static final int CLIENT_TOPICS_MAX = 64;
+
     /// Connections and waiting requests tracked; further links and responses are not shown.
     public static final int CONNECTIONS_MAX = 10_000;
 

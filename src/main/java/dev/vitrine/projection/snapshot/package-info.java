@@ -3,5 +3,6 @@
 /// Read [Snapshot] first: it holds all other values. Each `…Fold` keeps the state of its noun:
 /// [NodesFold], [TopicsFold] with [PartitionFold] and [ReplicaFold], [ClientsFold], [GroupsFold]
 /// with [GroupHistoryFold] and [OwnershipFold], [MessagesFold], [FrameTrafficFold], [QuorumFold].
+/// [ClientNames] tells outside clients with the same id apart, before any fold sees an event.
 /// [SnapshotLimits] says how much each of them keeps.
 package dev.vitrine.projection.snapshot;

@@ -108,7 +108,8 @@ final class LinksForm extends AddForm {
         List<String> ends = new ArrayList<>(List.of(ANY, LinkEnd.CLIENTS.text()));
         model.snapshot().clients().stream()
                 .filter(ClientView::isHere)
-                .map(ClientView::name)
+                .map(ClientView::clientId)
+                .distinct()
                 .filter(LinkEnd::isName)
                 .forEach(ends::add);
         model.snapshot().nodes().forEach(node -> ends.add(Integer.toString(node.id())));

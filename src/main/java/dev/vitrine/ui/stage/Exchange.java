@@ -6,6 +6,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.Delivery;
 import dev.vitrine.projection.snapshot.Delivery.Attempt;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
@@ -156,7 +157,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
         return content.snapshot()
                 .traffic()
                 .faults()
-                .isCut(LinkEnd.ofClient(client), LinkEnd.of(node));
+                .isCut(ClientNames.endOf(client), LinkEnd.of(node));
     }
 
     int node() {

@@ -4,8 +4,8 @@ import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.view.why.PartitionWaits.reason;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.projection.snapshot.ClientMetadata;
+import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -156,7 +156,7 @@ record ConsumerWaits(
         ClientView client = snapshot.client(reader);
         Integer near = client == null ? null : client.readReplicas().get(partition.id());
         int broker = near != null && nodes.works(near) ? near : partition.leader();
-        List<Wait> faults = nodes.blocked(LinkEnd.ofClient(reader), broker, RequestApi.FETCH);
+        List<Wait> faults = nodes.blocked(ClientNames.endOf(reader), broker, RequestApi.FETCH);
         if (!faults.isEmpty()) {
             reasons.add(
                     reason(say("%s gets no answer from broker %s", reader, broker), "", faults));

@@ -3,7 +3,7 @@ package dev.vitrine.ui.view.why;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.fault.LinkEnd;
+import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.GroupHistory;
 import dev.vitrine.projection.snapshot.GroupHistory.Ownership;
@@ -44,7 +44,7 @@ record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitions)
         }
         List<Wait> faults =
                 nodes.blocked(
-                        LinkEnd.ofClient(client),
+                        ClientNames.endOf(client),
                         offsets.leader(),
                         RequestApi.JOIN_GROUP,
                         RequestApi.SYNC_GROUP,

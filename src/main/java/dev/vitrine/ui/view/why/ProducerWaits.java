@@ -6,6 +6,7 @@ import static dev.vitrine.ui.view.why.PartitionWaits.reason;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.projection.snapshot.ClientMetadata;
+import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -64,7 +65,7 @@ record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitio
             return reasons;
         }
         String name = producer.name();
-        LinkEnd end = LinkEnd.ofClient(name);
+        LinkEnd end = ClientNames.endOf(name);
         List<Wait> faults = nodes.blocked(end, partition.leader(), RequestApi.PRODUCE);
         if (!faults.isEmpty()) {
             String text = say("%s gets no answer from broker %s", name, partition.leader());
@@ -108,7 +109,7 @@ record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitio
         for (PartitionView partition : written(producer)) {
             int leader = partition.leader();
             causes.addAll(
-                    nodes.delayed(LinkEnd.ofClient(producer.name()), leader, RequestApi.PRODUCE));
+                    nodes.delayed(ClientNames.endOf(producer.name()), leader, RequestApi.PRODUCE));
             if (waitsForReplicas(producer)) {
                 for (int follower : partition.isr()) {
                     causes.addAll(nodes.delayed(LinkEnd.of(follower), leader, RequestApi.FETCH));
