@@ -8,6 +8,9 @@ import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 
+import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -72,7 +75,12 @@ final class TrialJourneyTest {
             });
             open.click("#try-1");
             Await.until("two records with the key", () -> cell(stage, 2).contains("Zoe"));
-            open.robot.drag("#try-3-slider .thumb").dropBy(400, 0);
+            // The robot of a window without a display cannot drag.
+            open.clickOn(() -> {
+                Node track = open.node("#try-3-slider .track");
+                Bounds at = track.localToScreen(track.getLayoutBounds());
+                return new Point2D(at.getMaxX() - 5, at.getCenterY());
+            });
             Await.until("the setting of the slider", () -> "120000".equals(retention(open)));
             open.robot.type(KeyCode.DIGIT2);
             Await.until("the kill", () -> !open.window().model().snapshot().node(1).isUp());

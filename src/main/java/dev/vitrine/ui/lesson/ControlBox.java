@@ -88,8 +88,9 @@ final class ControlBox extends HBox {
                             press();
                         }
                     };
-            slider.valueProperty().subscribe(set);
-            slider.valueChangingProperty().subscribe(set);
+            // A listener without the values would run before the one above.
+            slider.valueProperty().subscribe((before, now) -> set.run());
+            slider.valueChangingProperty().subscribe((before, now) -> set.run());
         }
         getChildren().addAll(slider, value);
     }
