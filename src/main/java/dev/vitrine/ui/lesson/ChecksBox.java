@@ -28,15 +28,19 @@ final class ChecksBox extends VBox {
         getStyleClass().add(Styles.BOX);
         setMaxSize(WIDTH, Region.USE_PREF_SIZE);
         for (Observable each :
-                List.of(model.checks(), model.languageProperty(), model.heldProperty())) {
+                List.of(
+                        model.checks(),
+                        model.languageProperty(),
+                        model.heldProperty(),
+                        visibleProperty())) {
             each.addListener(changed -> arrange());
         }
-        visibleProperty().subscribe(this::arrange);
         arrange();
     }
 
     private void arrange() {
         if (!isVisible()) {
+            getChildren().clear();
             return;
         }
         Label heading = new Label(say("This step checks"));

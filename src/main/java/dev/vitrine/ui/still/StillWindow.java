@@ -14,6 +14,7 @@ import dev.vitrine.ui.common.WindowPreferences.Look;
 import dev.vitrine.ui.common.WindowPreferences.Motion;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.model.LessonModel;
@@ -77,9 +78,15 @@ final class StillWindow implements AutoCloseable {
                                 varies || readsOnePartition(consumer, snapshot)
                                         ? history.newest(consumer, count, recordsMax)
                                         : List.of());
+        Drawing before = Drawing.EMPTY;
         for (int i = 0; i < StillRecords.DRAWINGS_MAX; i++) {
             window.layout().show(snapshot, StillSnapshots.laterMs(snapshot));
             ScaledRoot.settle(window.scene());
+            Drawing now = stage().drawing();
+            if (now.equals(before) && !stage().isMoving()) {
+                return;
+            }
+            before = now;
         }
     }
 
