@@ -29,6 +29,7 @@
     <!-- The short run of the tests. The profile all changes these. -->
     <excludedGroups>slow</excludedGroups>
     <tests.forks>2</tests.forks>
+    <tests.jvm>-Xmx2g -Xmn512m -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties -Dglass.platform=Headless -Dprism.order=sw</tests.jvm>
     <tests.order>alphabetical</tests.order>
     <tests.ran>Checked the source with Error Prone, NullAway and the formatter. Ran the short tests: unit tests, every lesson once, real clients, some journeys in the window, the golden pictures and some seeds. For the slow tests too, run: mvn -q verify -Pall</tests.ran>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
@@ -360,7 +361,7 @@
           <!-- JavaFX keeps pictures of borders and draws them again with faint edges. Whether it does
                depends on the tests before, so the golden pictures are drawn without them.
                The JVM's optimising compiler would take 40 % of the tests' processor time, and save less. -->
-          <argLine>-Xmx2g -Xmn512m -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties -Dglass.platform=Headless -Dprism.order=sw -Dprism.disableRegionCaching=true</argLine>
+          <argLine>${tests.jvm} -XX:TieredStopAtLevel=1 -Dprism.disableRegionCaching=true</argLine>
           <useModulePath>false</useModulePath>
           <forkCount>${tests.forks}</forkCount>
           <!-- The same on every system, and no long test comes last. -->
@@ -663,14 +664,32 @@
       <!-- mvn -q verify -Pall: also the tests with @Tag("slow"), and Error Prone on the tests. -->
       <id>all</id>
       <properties>
-        <excludedGroups/>
-        <!-- Many slow tests wait for a live cluster: five at a time keep two cores busy. -->
-        <tests.forks>5</tests.forks>
+        <excludedGroups>computes</excludedGroups>
+        <!-- Many slow tests wait for a live cluster: six at a time keep two cores busy. -->
+        <tests.forks>6</tests.forks>
         <tests.order>reversealphabetical</tests.order>
         <tests.ran>Checked the source and the tests with Error Prone and the formatter. Ran the slow tests too.</tests.ran>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- For these tests the optimising compiler pays, if it inlines less than usual. -->
+                <id>computes</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>computes</groups>
+                  <excludedGroups>!computes</excludedGroups>
+                  <argLine>${tests.jvm} -XX:MaxInlineLevel=6 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600</argLine>
+                  <forkCount>2</forkCount>
+                  <reportNameSuffix>computes</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>

@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
 /// Random brokers start and stop, and random topics are created and deleted. Every replay of the
 /// log gives the same image, and the invariants of the image are true after every decision.
 @Tag("slow")
+@Tag("computes")
 class RandomClusterTest {
     private static final int STEPS = 400;
     private static final int BROKERS = 5;

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 /// Random consumers join, leave, crash and restart, while coordinators change and writes fail. The
 /// invariants must always be true. After the faults the group must recover.
 @Tag("slow")
+@Tag("computes")
 final class RandomClassicGroupTest {
     private static final int PARTITIONS = 6;
     private static final int STEPS = 300;

@@ -19,6 +19,7 @@ import java.util.stream.LongStream;
 /// writes fail. No partition may ever have two owners, and no epoch may go back. After the faults
 /// the group must recover.
 @Tag("slow")
+@Tag("computes")
 final class RandomConsumerGroupTest {
     private static final int SEEDS = 150;
     private static final int STEPS = 250;

@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
 /// Safety under faults, liveness after them, over many seeds; and that planted faults of the disk
 /// are caught, so that the invariants are known to bite.
 @Tag("slow")
+@Tag("computes")
 final class QuorumSimulationTest {
     private static final int SEEDS = Integer.getInteger("quorum.seeds", 60);
     private static final long CHAOS_MS = 8_000;

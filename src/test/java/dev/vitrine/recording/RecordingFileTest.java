@@ -37,6 +37,7 @@ import java.util.zip.GZIPOutputStream;
 
 @Timeout(120)
 @Tag("slow")
+@Tag("computes")
 class RecordingFileTest {
     private static final int MUTATIONS = 600;
 

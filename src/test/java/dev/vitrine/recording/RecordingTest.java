@@ -42,6 +42,7 @@ class RecordingTest {
 
     @Test
     @Tag("slow")
+    @Tag("computes")
     void everyTenthMomentIsAsItWasThenAlsoInAFile(@TempDir Path folder) throws Exception {
         Storm storm = new Storm(10_000, recording);
         Projector live = new Projector();

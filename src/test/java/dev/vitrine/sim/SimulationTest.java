@@ -3,6 +3,9 @@ package dev.vitrine.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.vitrine.SealedRecords;
+import dev.vitrine.fault.Fault;
+import dev.vitrine.sim.checks.CoverageCounts;
 import dev.vitrine.sim.faults.PlantedBug;
 
 import org.junit.jupiter.api.AfterAll;
@@ -23,12 +26,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 
 /// Whole clusters under faults: what holds in each of them, and that the invariants would tell if
 /// it did not.
 final class SimulationTest {
+    private static final int SEEDS = 200;
+
     /// How many seeds are tried to find one that catches a planted bug.
     private static final int SEEDS_TRIED = 400;
 
@@ -37,17 +48,38 @@ final class SimulationTest {
     /// The seeds that `-Dseeds=write` has found. They are written when the file is no longer read.
     private static final Map<PlantedBug, Long> FOUND = new ConcurrentHashMap<>();
 
-    /// The JVMs of the tests have no optimising compiler, and this work is long enough to need it.
     @Test
     @Tag("slow")
+    @Tag("computes")
     void clustersUnderFaultsKeepTheirPromises() throws Exception {
-        Process seeds = java(ManySeeds.class.getName()).redirectErrorStream(true).start();
-        try (InputStream told = seeds.getInputStream()) {
-            String output = new String(told.readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(seeds.waitFor()).as(output).isZero();
-        } finally {
-            seeds.destroy();
+        CoverageCounts.Totals totals = CoverageCounts.Totals.NONE;
+        Set<String> faults = new TreeSet<>();
+        for (Simulation.Result result : runAll(LongStream.rangeClosed(1, SEEDS).boxed().toList())) {
+            totals = totals.plus(result.totals());
+            faults.addAll(result.faults().keySet());
         }
+        // What did not happen was not tested.
+        assertThat(faults)
+                .as("kinds of faults")
+                .containsExactlyInAnyOrderElementsOf(
+                        SealedRecords.of(Fault.class).stream().map(Class::getSimpleName).toList());
+        assertThat(totals.starts()).as("starts").isGreaterThan(1_000);
+        assertThat(totals.powerLosses()).as("power losses").isGreaterThan(50);
+        assertThat(totals.quorumElections()).as("quorum elections").isGreaterThan(250);
+        assertThat(totals.partitionElections()).as("elections").isGreaterThan(1_000);
+        assertThat(totals.truncations()).as("truncations").isGreaterThan(100);
+        assertThat(totals.isrShrinks()).as("shrunk").isGreaterThan(1_500);
+        assertThat(totals.isrExpansions()).as("grown").isGreaterThan(1_500);
+        assertThat(totals.rebalances()).as("rebalances").isGreaterThan(500);
+        assertThat(totals.steps()).as("consumers' steps").isGreaterThan(400);
+        assertThat(totals.moves()).as("moves").isGreaterThan(100);
+        assertThat(totals.compactions()).as("compactions").isGreaterThan(2_000);
+        assertThat(totals.deletions()).as("deletions").isGreaterThan(3_000);
+        assertThat(totals.acknowledged()).as("acknowledged").isGreaterThan(75_000);
+        assertThat(totals.reads()).as("reads").isGreaterThan(200_000);
+        assertThat(totals.transactionsCommitted()).as("committed").isGreaterThan(2_000);
+        assertThat(totals.transactionsAborted()).as("aborted").isGreaterThan(500);
+        assertThat(totals.sessionsFenced()).as("fenced").isGreaterThan(300);
     }
 
     /// A sample for the short test run.
@@ -79,6 +111,7 @@ final class SimulationTest {
     @ValueSource(
             longs = {228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343, 9504240})
     @Tag("slow")
+    @Tag("computes")
     void aSeedThatFailedOncePasses(long seed) {
         assertThat(Simulation.run(seed).totals().acknowledged()).isPositive();
     }
@@ -87,9 +120,19 @@ final class SimulationTest {
     /// everything happens.
     @Test
     @Tag("slow")
+    @Tag("computes")
     void theSameSeedMakesTheSameRunInAnotherJvm() throws Exception {
         Process there =
-                java("-XX:TieredStopAtLevel=1", "dev.vitrine.Main", "simulate", "--seeds", "49..49")
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-Dstdout.encoding=UTF-8",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                "dev.vitrine.Main",
+                                "simulate",
+                                "--seeds",
+                                "49..49")
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
         ByteArrayOutputStream here = new ByteArrayOutputStream();
@@ -106,6 +149,7 @@ final class SimulationTest {
     @ParameterizedTest
     @CsvFileSource(files = PLANTED_BUGS, delimiter = '|')
     @Tag("slow")
+    @Tag("computes")
     void aPlantedBugIsCaughtByItsInvariant(PlantedBug bug, String seeds, String invariant) {
         String[] ends = seeds.split("\\.\\.");
         if (LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[1]))
@@ -151,24 +195,15 @@ final class SimulationTest {
         }
     }
 
-    /// Another JVM with the classes of the tests.
-    private static ProcessBuilder java(String... arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(
-                List.of(
-                        "-ea",
-                        "-XX:+UseParallelGC",
-                        "-Xmx1g",
-                        "-Xmn256m",
-                        // With less inlining, the optimising compiler costs less than it saves.
-                        "-XX:MaxInlineLevel=6",
-                        "-XX:FreqInlineSize=70",
-                        "-XX:InlineSmallCode=600",
-                        "-Dstdout.encoding=UTF-8",
-                        "-Dorg.slf4j.simpleLogger.log.dev.vitrine=off"));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command);
+    private static List<Simulation.Result> runAll(List<Long> seeds) throws Exception {
+        List<Callable<Simulation.Result>> runs = new ArrayList<>();
+        seeds.forEach(seed -> runs.add(() -> Simulation.run(seed)));
+        List<Simulation.Result> results = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            for (Future<Simulation.Result> run : threads.invokeAll(runs)) {
+                results.add(run.get());
+            }
+        }
+        return results;
     }
 }

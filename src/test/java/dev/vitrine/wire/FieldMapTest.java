@@ -59,6 +59,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 @Tag("slow")
+@Tag("computes")
 class FieldMapTest {
     private static final int ROUNDS = 8;
     private static final int CORRELATION_ID = 77;

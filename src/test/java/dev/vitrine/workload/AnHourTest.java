@@ -16,6 +16,7 @@ import java.util.Map;
 /// What the window keeps does not grow with the length of a run: an hour at a thousand records a
 /// second, told to the projector and the ledger as fast as they take it.
 @Tag("slow")
+@Tag("computes")
 final class AnHourTest {
     private static final int PARTITIONS = 6;
     private static final int TICK_MS = 10;

@@ -169,6 +169,7 @@ final class LessonValidatorTest {
 
     @Test
     @Tag("slow")
+    @Tag("computes")
     void damagedFileIsRejectedWithItsPositionOrStillValid() throws IOException {
         Map<Path, String> texts = new LinkedHashMap<>();
         for (Path file : shipped()) {

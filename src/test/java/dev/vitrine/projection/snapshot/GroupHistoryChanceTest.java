@@ -26,6 +26,7 @@ import java.util.TreeSet;
 
 /// What holds of a group's past whatever its coordinator and its members tell, in any order.
 @Tag("slow")
+@Tag("computes")
 class GroupHistoryChanceTest {
     private static final String GROUP = "billing";
     private static final int PARTITIONS = 8;

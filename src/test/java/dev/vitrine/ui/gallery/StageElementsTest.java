@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 
 /// Rules for every picture of the stage, in every size.
 @Tag("slow")
+@Tag("computes")
 class StageElementsTest {
     private static final double CONTRAST_MIN = 4.5;
     private static final double TEXT_SIZE_MIN = 11;

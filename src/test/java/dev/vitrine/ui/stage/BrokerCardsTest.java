@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 
 /// What holds of the brokers' cards in whatever place they have.
 @Tag("slow")
+@Tag("computes")
 class BrokerCardsTest {
     private static final Map<String, Exhibit> SHOWN =
             Stream.of(
