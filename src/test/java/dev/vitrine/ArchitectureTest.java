@@ -209,6 +209,7 @@ final class ArchitectureTest {
         String reason = "serve, play and tests use them without a display";
         check(none("dev.vitrine.run..", reason, "javafx..", "dev.vitrine.ui.."));
         check(none("dev.vitrine.player..", reason, "javafx..", "dev.vitrine.ui.."));
+        check(none("dev.vitrine.exercise..", reason, "javafx..", "dev.vitrine.ui.."));
     }
 
     @Test
@@ -279,7 +280,7 @@ final class ArchitectureTest {
     @Test
     void everyPackageInARuleHasClasses() {
         Stream<String> others =
-                Stream.of("live", "sim", "run", "player", "ui")
+                Stream.of("live", "sim", "run", "player", "exercise", "ui")
                         .map(name -> "dev.vitrine." + name + "..");
         assertThat(Stream.concat(Stream.of(ENGINE), others))
                 .allSatisfy(room -> assertThat(CLASSES.that(resideInAPackage(room))).isNotEmpty());

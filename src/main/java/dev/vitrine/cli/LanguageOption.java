@@ -43,6 +43,17 @@ final class LanguageOption {
 
     /// Finds a lesson by the path of its file or by its id.
     Path file(String lesson) {
+        return find(lesson, "lesson", library(), library().exercises());
+    }
+
+    /// Finds an exercise in the same way.
+    Path exerciseFile(String exercise) {
+        return find(exercise, "exercise", library().exercises(), library());
+    }
+
+    /// @param other has the ids of the other kind, for which reading gives the better message
+    private static Path find(
+            String lesson, String kind, LessonLibrary library, LessonLibrary other) {
         try {
             Path asFile = Path.of(lesson);
             if (Files.isRegularFile(asFile)) {
@@ -51,11 +62,13 @@ final class LanguageOption {
         } catch (InvalidPathException e) {
             // No file can have this name on this system.
         }
-        LessonLibrary library = library();
         return library.find(lesson)
+                .or(() -> other.find(lesson))
                 .orElseThrow(() ->
                         new CommandException(
-                                "there is no lesson \""
+                                "there is no "
+                                        + kind
+                                        + " \""
                                         + lesson
                                         + "\""
                                         + library.nearest(lesson)
@@ -69,6 +82,24 @@ final class LanguageOption {
     }
 
     Lesson read(Path lesson) {
-        return library().open(lesson);
+        Lesson read = library().open(lesson);
+        if (read.isExercise()) {
+            throw new CommandException(
+                    read.id()
+                            + " is an exercise, which needs your program; vitrine test --help shows"
+                            + " how to run it");
+        }
+        return read;
+    }
+
+    Lesson readExercise(Path exercise) {
+        Lesson read = library().read(exercise);
+        if (!read.isExercise()) {
+            throw new CommandException(
+                    read.id()
+                            + " is no exercise; vitrine play plays it, and vitrine exercise lists"
+                            + " the exercises");
+        }
+        return read;
     }
 }

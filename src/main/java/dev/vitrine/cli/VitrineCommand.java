@@ -43,6 +43,8 @@ import java.util.concurrent.Callable;
         subcommands = {
             Play.class,
             ListLessons.class,
+            ShowExercise.class,
+            TestProgram.class,
             Validate.class,
             WritePhrases.class,
             Rehearse.class,

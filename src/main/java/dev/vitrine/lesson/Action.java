@@ -61,6 +61,7 @@ public sealed interface Action {
                     Send _,
                     DeleteKey _,
                     Transact _,
+                    OfProgram _,
                     Time _ ->
                     false;
         };
@@ -204,6 +205,41 @@ public sealed interface Action {
                         case COMMIT -> " commits its transaction";
                         case ABORT -> " aborts its transaction";
                     };
+        }
+    }
+
+    /// An action on the student's program, in a test of an exercise.
+    sealed interface OfProgram extends Action {}
+
+    /// Starts the command that the student has given.
+    record StartProgram() implements OfProgram {
+        @Override
+        public String text() {
+            return "start the program";
+        }
+    }
+
+    /// Writes lines to the program's standard input.
+    record Feed(List<String> lines) implements OfProgram {
+        @Override
+        public String text() {
+            return "feed the program " + Quantity.of(lines.size(), "line");
+        }
+    }
+
+    /// Closes the program's standard input. From now on it may end.
+    record CloseInput() implements OfProgram {
+        @Override
+        public String text() {
+            return "close the program's input";
+        }
+    }
+
+    /// Kills the program and all processes that it has started. Its held requests are lost.
+    record KillProgram() implements OfProgram {
+        @Override
+        public String text() {
+            return "kill the program";
         }
     }
 

@@ -13,7 +13,8 @@ import java.util.Map;
 /// @param text the fact as a sentence
 /// @param withinMs the time limit for [When#EVENTUALLY], in the cluster's time
 /// @param otherwise what the student reads when the fact does not hold; may be empty
-/// @param values the expressions in that text, by their text between the braces
+/// @param because how that came about, for a test of an exercise; may be empty
+/// @param values the expressions in these texts, by their text between the braces
 /// @param references the phrases of that text that refer to the stage
 public record Expectation(
         String id,
@@ -22,11 +23,12 @@ public record Expectation(
         ParsedExpression condition,
         long withinMs,
         String otherwise,
+        String because,
         Map<String, ParsedExpression> values,
         List<Reference> references) {
     public Expectation(
             String id, String text, When when, ParsedExpression condition, long withinMs) {
-        this(id, text, when, condition, withinMs, "", Map.of(), List.of());
+        this(id, text, when, condition, withinMs, "", "", Map.of(), List.of());
     }
 
     public enum When {
@@ -65,6 +67,11 @@ public record Expectation(
     /// What the student reads when the fact does not hold.
     public String otherwise(ExpressionEvaluator facts) {
         return TextWithValues.of(otherwise, values, facts);
+    }
+
+    /// How it came about that the fact does not hold.
+    public String because(ExpressionEvaluator facts) {
+        return TextWithValues.of(because, values, facts);
     }
 
     /// The references of that text, with the same values.

@@ -13,6 +13,7 @@ import java.util.List;
 /// @param otherwise what the student reads when it does not hold; empty if the fact has no such
 ///   text
 /// @param references the phrases of that text that refer to the stage
+/// @param because how it came about that it does not hold; may be empty
 public record FactResult(
         Expectation fact,
         boolean reached,
@@ -20,7 +21,21 @@ public record FactResult(
         String found,
         long afterMs,
         String otherwise,
-        List<Reference> references) {
+        List<Reference> references,
+        String because) {
+
+    /// For a text without a reason.
+    public FactResult(
+            Expectation fact,
+            boolean reached,
+            boolean holds,
+            String found,
+            long afterMs,
+            String otherwise,
+            List<Reference> references) {
+        this(fact, reached, holds, found, afterMs, otherwise, references, "");
+    }
+
     /// For a text without references.
     public FactResult(
             Expectation fact,
@@ -42,7 +57,8 @@ public record FactResult(
                 state.found(fact.condition().expression()),
                 afterMs,
                 holds ? "" : fact.otherwise(state),
-                holds ? List.of() : fact.references(state));
+                holds ? List.of() : fact.references(state),
+                holds ? "" : fact.because(state));
     }
 
     public static FactResult notReached(Expectation fact) {

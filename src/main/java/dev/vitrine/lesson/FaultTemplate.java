@@ -213,7 +213,7 @@ public final class FaultTemplate {
                         case Value.Number(long id) ->
                                 id == Value.NONE ? List.of() : List.of(Long.toString(id));
                         case Value.Numbers(var ids) -> ids.stream().map(String::valueOf).toList();
-                        case Value.Bool _, Value.Unknown _ -> List.of();
+                        case Value.Bool _, Value.Text _, Value.Unknown _ -> List.of();
                     };
         };
     }

@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
 /// @param knows the terms that earlier lessons have explained; null if the stage shows all labels
 /// @param challenge what the student may change before the only chapter, which is a test; null for
 ///   a lesson of steps
+/// @param exercise the task for a program that the chapters test; null for other lessons
 public record Lesson(
         String id,
         String title,
@@ -37,7 +38,28 @@ public record Lesson(
         List<Chapter> chapters,
         int minutes,
         @Nullable List<Term> knows,
-        @Nullable Challenge challenge) {
+        @Nullable Challenge challenge,
+        @Nullable Exercise exercise) {
+
+    /// A lesson that is no exercise.
+    public Lesson(
+            String id,
+            String title,
+            String summary,
+            String watchFor,
+            String level,
+            List<String> tags,
+            TimingPreset timings,
+            Topology topology,
+            List<Chapter> chapters,
+            int minutes,
+            @Nullable List<Term> knows,
+            @Nullable Challenge challenge) {
+        this(
+                id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
+                knows, challenge, null);
+    }
+
     /// The cluster and the clients at the start of the lesson.
     ///
     /// @param brokers the number of brokers; their ids start at 1
@@ -190,20 +212,20 @@ public record Lesson(
     public Lesson withChapters(List<Chapter> others) {
         return new Lesson(
                 id, title, summary, watchFor, level, tags, timings, topology, others, minutes,
-                knows, challenge);
+                knows, challenge, exercise);
     }
 
     /// This lesson for students who know some terms.
     public Lesson knowing(List<Term> terms) {
         return new Lesson(
                 id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
-                terms, challenge);
+                terms, challenge, exercise);
     }
 
     private Lesson withTopology(Topology other) {
         return new Lesson(
                 id, title, summary, watchFor, level, tags, timings, other, chapters, minutes, knows,
-                challenge);
+                challenge, exercise);
     }
 
     /// This lesson with the replicas of its topics on the same brokers as in a cluster that has
@@ -228,6 +250,10 @@ public record Lesson(
                         topology.topics.stream().map(each -> each.placedAsIn(snapshot)).toList(),
                         topology.clients);
         return withTopology(placedTopology).withChapters(placed);
+    }
+
+    public boolean isExercise() {
+        return exercise != null;
     }
 
     public boolean isChallenge() {

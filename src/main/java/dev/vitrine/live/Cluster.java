@@ -445,6 +445,15 @@ public final class Cluster implements AutoCloseable {
         return injector.apply(fault);
     }
 
+    /// Resets the connections of all other clients than these, and drops their held requests. So
+    /// nothing arrives any more from a program that was killed.
+    public synchronized void resetClientsExcept(List<String> ids) {
+        for (LiveNode run : ManagedNode.running(members.values())) {
+            // A node that ends in the meantime has no sockets.
+            LiveNode.answer(run.resetClients(ids).exceptionally(_ -> false));
+        }
+    }
+
     // ---- its time ------------------------------------------------------------------------------
 
     /// Pauses, resumes, slows down or steps the cluster's time.

@@ -304,6 +304,11 @@ final class Connection {
         return !outbound && remote.isClient();
     }
 
+    /// The id of the client at the other end, as faults name it; empty when they cannot.
+    String client() {
+        return remote.client();
+    }
+
     /// The client that waits here, from its first unread request; empty when there is none.
     String clientId() {
         ByteBuffer next = in.peek();

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -174,6 +175,14 @@ final class LiveNode {
                 clock.tick();
                 events.accept(new Event.NodePaused(config.nodeId(), clock.nowMs(), false));
             }
+        });
+    }
+
+    /// See [NioTransport#resetClients].
+    CompletableFuture<Boolean> resetClients(List<String> kept) {
+        return ask(_ -> {
+            transport.resetClients(kept);
+            return true;
         });
     }
 

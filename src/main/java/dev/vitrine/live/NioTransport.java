@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
@@ -22,6 +23,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -440,6 +442,25 @@ final class NioTransport implements Transport {
                 inbox.add(connection);
                 outbox.add(connection);
                 updateInterest(connection);
+            }
+        }
+    }
+
+    /// Resets the connections of clients, also those that wait to be accepted. Their unread
+    /// requests are lost.
+    ///
+    /// @param kept the ids of clients that stay connected; hidden clients stay, too
+    void resetClients(Collection<String> kept) {
+        try {
+            selectNow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        for (Connection connection : List.copyOf(connections.values())) {
+            if (connection.isClients()
+                    && !connection.isHidden
+                    && !kept.contains(connection.client())) {
+                finish(connection, true);
             }
         }
     }

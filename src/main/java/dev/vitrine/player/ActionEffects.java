@@ -91,7 +91,11 @@ final class ActionEffects {
                     Effect.of(isRunning(client) && !workload.isPaused(client));
             case Action.Transact(String producer, TransactionCall call) ->
                     Effect.of(workload.lastCall(producer) == call);
-            case Action.Send _, Action.DeleteKey _, Action.AddBroker _, Action.Time _ ->
+            case Action.Send _,
+                    Action.DeleteKey _,
+                    Action.OfProgram _,
+                    Action.AddBroker _,
+                    Action.Time _ ->
                     Effect.INVISIBLE;
         };
     }

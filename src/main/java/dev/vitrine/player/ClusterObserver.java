@@ -1,6 +1,7 @@
 package dev.vitrine.player;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.expression.EvaluationInput;
@@ -10,16 +11,20 @@ import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.TimeLimit;
+import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.workload.Workload;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -58,6 +63,9 @@ final class ClusterObserver implements AutoCloseable {
 
     private Audience audience = new Audience() {};
 
+    /// Null unless the lesson is a test of an exercise.
+    private @Nullable TestedProgram program;
+
     /// @param feed is closed together with this observer
     ClusterObserver(SnapshotFeed feed, Cluster cluster, Workload workload) {
         this.feed = feed;
@@ -69,6 +77,10 @@ final class ClusterObserver implements AutoCloseable {
     /// @param audience may have a user who can resume time
     void setAudience(Audience audience) {
         this.audience = audience;
+    }
+
+    void setProgram(TestedProgram program) {
+        this.program = program;
     }
 
     /// The state after all events before the call.
@@ -152,14 +164,45 @@ final class ClusterObserver implements AutoCloseable {
     /// @return the state at the end of the wait
     ExpressionEvaluator awaitTrue(Expression condition, long withinMs, Preview preview)
             throws InterruptedException {
+        return awaitTrue(condition, withinMs, preview, false);
+    }
+
+    /// @param delivers see [dev.vitrine.lesson.Wait#delivers]
+    /// @throws LessonFailedException if the student's program cannot make it true any more
+    ExpressionEvaluator awaitTrue(
+            Expression condition, long withinMs, Preview preview, boolean delivers)
+            throws InterruptedException {
         Deadline deadline = new Deadline(withinMs);
         while (true) {
-            ExpressionEvaluator evaluator = facts();
+            // First, so that the condition knows of the trouble, too. It may allow for it.
+            Optional<String> trouble = program == null ? Optional.empty() : program.trouble();
+            Snapshot now = now();
+            ExpressionEvaluator evaluator = facts(now);
             if (evaluator.holds(condition) || deadline.isOver()) {
                 return evaluator;
             }
+            if (trouble.isPresent()) {
+                throw new LessonFailedException(trouble.get());
+            }
+            if (delivers && evaluator.isFalse(condition)) {
+                deliverOne(now.traffic());
+            }
             preview.show(this::factsWithoutLogs);
             awaitMore(pauseMs(condition));
+        }
+    }
+
+    /// Delivers the frame of a client that has been held longest.
+    private void deliverOne(FrameTraffic traffic) {
+        for (FrameTraffic.Held each : traffic.heldByFaults()) {
+            if (each.asker().isClient() && traffic.first(each) == null) {
+                try {
+                    cluster.apply(new Fault.DeliverFrame(each.frame())).join();
+                } catch (ClusterException e) {
+                    // It has passed in the meantime, or its connection is closed.
+                }
+                return;
+            }
         }
     }
 
@@ -223,14 +266,19 @@ final class ClusterObserver implements AutoCloseable {
 
     /// The state now. The logs are read at most once, when an expression needs them.
     ExpressionEvaluator facts() {
+        return facts(now());
+    }
+
+    private ExpressionEvaluator facts(Snapshot now) {
         Map<String, Boolean> audits = new TreeMap<>();
         return new ExpressionEvaluator(
                 new EvaluationInput(
-                        now(),
+                        now,
                         workload.ledger(),
                         named,
                         topic -> audits.computeIfAbsent(topic, this::readLogs),
-                        this::checksum));
+                        this::checksum,
+                        program == null ? null : program.facts(now)));
     }
 
     /// The state now, without reading the logs. Only the ledger is used.

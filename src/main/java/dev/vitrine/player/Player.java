@@ -154,6 +154,12 @@ public final class Player implements AutoCloseable {
         triesControls = tries;
     }
 
+    /// Gives a test of an exercise the student's program.
+    public void setProgram(TestedProgram program) {
+        observer.setProgram(program);
+        run.executor().setProgram(program::run);
+    }
+
     /// Waits for the next event, or at most this long by the wall clock. For the audience, on the
     /// player's thread.
     public void awaitMore(long msMax) throws InterruptedException {
@@ -418,13 +424,14 @@ public final class Player implements AutoCloseable {
             audience.onWait(wait.text());
             Expression until = wait.until().expression();
             long withinMs = Math.min(wait.withinMs(), waitMsMax);
-            ExpressionEvaluator evaluator = observer.awaitTrue(until, withinMs, preview);
+            ExpressionEvaluator evaluator =
+                    observer.awaitTrue(until, withinMs, preview, wait.delivers());
             String stillWaiting = say("The lesson still waits for %s.", wait.text());
-            while (!evaluator.holds(until)) {
+            while (!evaluator.holds(until) && !wait.isOptional()) {
                 switch (repairs.afterFailure(stillWaiting, audience)) {
                     case TRY_AGAIN -> {
                         audience.onWait(wait.text());
-                        evaluator = observer.awaitTrue(until, withinMs, preview);
+                        evaluator = observer.awaitTrue(until, withinMs, preview, wait.delivers());
                     }
                     case GO_ON -> {
                         return Optional.empty();

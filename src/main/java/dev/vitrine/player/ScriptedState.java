@@ -64,6 +64,7 @@ final class ScriptedState {
                     Action.Unawaited _,
                     Action.Send _,
                     Action.DeleteKey _,
+                    Action.OfProgram _,
                     Action.Transact _,
                     Action.Time _ -> {}
         }

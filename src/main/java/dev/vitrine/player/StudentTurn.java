@@ -216,6 +216,7 @@ final class StudentTurn {
             case Action.Configure _,
                     Action.Send _,
                     Action.DeleteKey _,
+                    Action.OfProgram _,
                     Action.AddBroker _,
                     Action.Time _ ->
                     Optional.empty();

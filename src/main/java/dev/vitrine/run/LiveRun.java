@@ -7,6 +7,7 @@ import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Role;
+import dev.vitrine.recording.Recorder;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.ClusterLogs;
 import dev.vitrine.workload.Auditor;
@@ -81,6 +82,18 @@ public final class LiveRun implements Run, AutoCloseable {
     /// Starts a search for lost and duplicate records. The caller closes it before the run.
     public Auditor startAuditor() {
         return new Auditor(workload, new ClusterLogs(cluster, workload));
+    }
+
+    /// Records everything that is not in the events: frames, record batches and the ledger.
+    ///
+    /// @return the auditor, which finds lost records for the ledger
+    public Auditor recordTo(Recorder recorder) {
+        cluster.keepFrames(true);
+        cluster.captureBytes(recorder::add);
+        workload.journal(recorder::add);
+        Auditor auditor = startAuditor();
+        recorder.show(auditor::observe);
+        return auditor;
     }
 
     /// Stops the clients and the cluster. The clients wait for the brokers only if the data is

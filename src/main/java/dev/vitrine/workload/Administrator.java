@@ -13,6 +13,7 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
@@ -195,6 +196,26 @@ public final class Administrator implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /// Removes all members from a group, without waiting for their session timeouts.
+    ///
+    /// @throws WorkloadException with one sentence when it fails
+    public void removeMembers(String group) {
+        answer(
+                "cannot remove the members of group " + group,
+                admin().removeMembersFromConsumerGroup(
+                                group, new RemoveMembersFromConsumerGroupOptions())
+                        .all());
+    }
+
+    /// Fences the producer with a transactional id, which aborts its open transaction.
+    ///
+    /// @throws WorkloadException with one sentence when it fails
+    public void fence(String transactionalId) {
+        answer(
+                "cannot fence " + transactionalId,
+                admin().fenceProducers(List.of(transactionalId)).all());
     }
 
     /// The offset for each partition.

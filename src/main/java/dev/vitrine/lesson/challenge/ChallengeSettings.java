@@ -262,6 +262,7 @@ public final class ChallengeSettings {
                     Action.ResumeClient _,
                     Action.Send _,
                     Action.DeleteKey _,
+                    Action.OfProgram _,
                     Action.Transact _,
                     Action.AddBroker _,
                     Action.Break _ ->

@@ -7,22 +7,53 @@ import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 
+import java.util.List;
 import java.util.Map;
 
 /// The functions about clients and their requests.
-record ClientFunctions(Snapshot snapshot) {
+///
+/// @param hasProgram whether [ProgramFacts#CLIENT] stands for all clients outside Vitrine
+record ClientFunctions(Snapshot snapshot, boolean hasProgram) {
     Value ofClient(Function function, String name, String word) {
-        ClientView client = snapshot.client(name);
-        if (client == null) {
+        List<ClientView> clients =
+                snapshot.clients().stream().filter(each -> is(name, each.name())).toList();
+        if (clients.isEmpty() && !isProgram(name)) {
             return Value.UNKNOWN;
         }
+        return Value.of(clients.stream().mapToLong(each -> count(function, each, word)).sum());
+    }
+
+    private static long count(Function function, ClientView client, String word) {
         return function == Function.ERRORS
-                ? Value.of(client.errors().getOrDefault(word, 0L))
-                : Value.of(
-                        client.requests().entrySet().stream()
-                                .filter(each -> KafkaNames.isSameApi(each.getKey(), word))
-                                .mapToLong(Map.Entry::getValue)
-                                .sum());
+                ? client.errors().getOrDefault(word, 0L)
+                : client.requests().entrySet().stream()
+                        .filter(each -> KafkaNames.isSameApi(each.getKey(), word))
+                        .mapToLong(Map.Entry::getValue)
+                        .sum();
+    }
+
+    private boolean isProgram(String name) {
+        return hasProgram && name.equals(ProgramFacts.CLIENT);
+    }
+
+    /// Whether a name in a condition means a client.
+    private boolean is(String name, String client) {
+        if (!isProgram(name)) {
+            return name.equals(client);
+        }
+        ClientView known = snapshot.client(client);
+        return known == null || !known.inApp();
+    }
+
+    Value waitingMs(String client, String api) {
+        return Value.of(
+                snapshot.messages().stream()
+                        .filter(each -> each.outcome() == Snapshot.Outcome.WAITING)
+                        .filter(each ->
+                                KafkaNames.isSameApi(each.api(), api) && is(client, each.from()))
+                        .mapToLong(each -> Math.max(0, snapshot.atMs() - each.atMs()))
+                        .max()
+                        .orElse(Value.NONE));
     }
 
     Value gaveUp(String name) {
@@ -39,7 +70,7 @@ record ClientFunctions(Snapshot snapshot) {
         return Value.of(
                 snapshot.traffic().waiting().stream()
                         .filter(FrameTraffic.Held::isHeld)
-                        .filter(frame -> frame.client().equals(client))
+                        .filter(frame -> frame.asker().isClient() && is(client, frame.client()))
                         .filter(frame -> Fault.apiName(frame.apiKey()).equals(api))
                         .count());
     }

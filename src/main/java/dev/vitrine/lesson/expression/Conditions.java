@@ -48,6 +48,17 @@ public final class Conditions {
         return compare(left, Operator.AT_LEAST, number(right));
     }
 
+    /// Whether a partition's leader runs, and its high watermark is at the end of its log.
+    public static Expression isReplicated(TopicPartition id) {
+        return new Expression.And(
+                List.of(
+                        call(Function.UP, new Argument.Computed(ofPartition(Function.LEADER, id))),
+                        compare(
+                                ofPartition(Function.HIGH_WATERMARK, id),
+                                Operator.EQUAL,
+                                ofPartition(Function.LOG_END, id))));
+    }
+
     private static Expression number(long number) {
         return new Expression.Constant(Value.of(number), Value.Type.NUMBER);
     }

@@ -4,6 +4,8 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.workload.Ledger;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -16,12 +18,25 @@ import java.util.function.Predicate;
 /// @param audit reads the logs of a topic and updates the ledger with lost records; returns false
 ///   if it could not read them
 /// @param checksums checksums of the logs of single nodes
+/// @param program the student's program; null if there is none
 public record EvaluationInput(
         Snapshot snapshot,
         Ledger ledger,
         Map<String, Value> named,
         Predicate<String> audit,
-        Checksums checksums) {
+        Checksums checksums,
+        @Nullable ProgramFacts program) {
+
+    /// Without a program.
+    public EvaluationInput(
+            Snapshot snapshot,
+            Ledger ledger,
+            Map<String, Value> named,
+            Predicate<String> audit,
+            Checksums checksums) {
+        this(snapshot, ledger, named, audit, checksums, null);
+    }
+
     public interface Checksums {
         /// @return empty if the node does not answer or has no such log
         OptionalLong of(TopicPartition id, int node);

@@ -220,7 +220,17 @@ public final class ExpressionEvaluator {
             case HELD -> Value.of(input.snapshot().traffic().held());
             case SIZE, LOWEST, HIGHEST -> ofSet(function, computed(arguments, 0));
             case HELD_OF -> clients().heldOf(name(arguments), name(arguments, 1));
+            case WAITING_MS -> clients().waitingMs(name(arguments), name(arguments, 1));
+            case TRANSACTIONAL_IDS -> Value.of(input.snapshot().transactions().size());
+            case RUNNING, ENDED -> program().ofProcess(function);
+            case RESULTS, WRITTEN, FINISHED, MISSING, DOUBLED, REORDERED, KEYLESS, FOREIGN ->
+                    program().ofTopic(function, name(arguments));
+            case WHO -> program().who(arguments.getFirst());
         };
+    }
+
+    private ProgramFunctions program() {
+        return new ProgramFunctions(input.program());
     }
 
     private GroupFunctions groups() {
@@ -228,7 +238,7 @@ public final class ExpressionEvaluator {
     }
 
     private ClientFunctions clients() {
-        return new ClientFunctions(input.snapshot());
+        return new ClientFunctions(input.snapshot(), input.program() != null);
     }
 
     private Value ofPartition(Function function, TopicPartition id) {

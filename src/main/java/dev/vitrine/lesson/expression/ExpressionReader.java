@@ -300,7 +300,12 @@ public final class ExpressionReader {
         Function form =
                 Function.called(word, arguments.size())
                         .orElseThrow(() -> wrong(start, usage(forms)));
-        return new Expression.Call(form, List.copyOf(arguments));
+        Expression.Call call = new Expression.Call(form, List.copyOf(arguments));
+        ProgramFunctions.rejection(call, symbols)
+                .ifPresent(sentence -> {
+                    throw wrong(start, sentence);
+                });
+        return call;
     }
 
     private static String usage(List<Function> forms) {
@@ -348,7 +353,7 @@ public final class ExpressionReader {
             case TOPIC -> symbols.partitions().keySet();
             case PRODUCER -> symbols.producers();
             case CONSUMER -> symbols.consumers();
-            case CLIENT -> symbols.clients();
+            case CLIENT -> symbols.clientsOfConditions();
             case KEY -> symbols.keys();
             case GROUP -> symbols.groups();
             case TRANSACTIONAL_ID -> symbols.transactionalIds();

@@ -318,7 +318,49 @@ public enum Function {
             API),
     SIZE("size", NUMBER, "the size of a set", SET),
     LOWEST("lowest", NUMBER, "the lowest number in a set, or none", SET),
-    HIGHEST("highest", NUMBER, "the highest number in a set, or none", SET);
+    HIGHEST("highest", NUMBER, "the highest number in a set, or none", SET),
+    RUNNING("running", TRUTH, "whether the student's program runs"),
+    ENDED("ended", TRUTH, "whether the program has ended with exit code 0 after closeInput"),
+    RESULTS(
+            "results",
+            NUMBER,
+            "the number of records that a consumer with read_committed gets",
+            TOPIC),
+    WRITTEN(
+            "written",
+            NUMBER,
+            "the same, with records that are not replicated yet or in an open transaction",
+            TOPIC),
+    FINISHED(
+            "finished",
+            TRUTH,
+            "whether the program's last input has a result, or a result is foreign",
+            TOPIC),
+    MISSING("missing", NUMBER, "the number of the program's inputs without a result", TOPIC),
+    DOUBLED("doubled", NUMBER, "the number of results whose input has an earlier result", TOPIC),
+    REORDERED(
+            "reordered",
+            NUMBER,
+            "the number of results behind a later one with the same name, or in another partition"
+                    + " than the first with that name",
+            TOPIC),
+    KEYLESS("keyless", NUMBER, "the number of results without a key", TOPIC),
+    FOREIGN("foreign", NUMBER, "the number of results that match no input", TOPIC),
+    WHO(
+            "who",
+            Value.Type.TEXT,
+            "the names of the records that missing, doubled, reordered or keyless counts; of"
+                    + " foreign, the first key and value",
+            COUNT),
+    TRANSACTIONAL_IDS(
+            "transactionalIds", NUMBER, "the number of transactional ids that the brokers know"),
+    WAITING_MS(
+            "waitingMs",
+            NUMBER,
+            "how long brokers have been working on the oldest unanswered request of one API from a"
+                    + " client, or none",
+            CLIENT,
+            API);
 
     enum Parameter {
         PARTITION("a partition such as orders-0"),
@@ -372,8 +414,30 @@ public enum Function {
     boolean needsAudit() {
         return switch (this) {
             case LOST, DUPLICATES, LOST_BUT_READ, KEPT, REMOVED, ABORTED, CHECKSUM -> true;
+            case RUNNING,
+                    ENDED,
+                    RESULTS,
+                    WRITTEN,
+                    FINISHED,
+                    MISSING,
+                    DOUBLED,
+                    REORDERED,
+                    KEYLESS,
+                    FOREIGN ->
+                    true;
             default -> false;
         };
+    }
+
+    /// Whether only the tests of an exercise can use it. These are the last of the list.
+    public boolean needsProgram() {
+        return compareTo(RUNNING) >= 0;
+    }
+
+    /// Whether `let` must not give this name to a value. Lessons are older than the functions of
+    /// exercises, and may use their names.
+    public static boolean isReserved(String word) {
+        return called(word).stream().anyMatch(each -> !each.needsProgram());
     }
 
     public static List<String> all() {

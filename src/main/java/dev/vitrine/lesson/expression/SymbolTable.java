@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 /// @param keys the keys of the producers' records
 /// @param transactionalIds the transactional ids of the clients
 /// @param lets the names from `let` so far, in the order of the steps
+/// @param hasProgram whether the lesson is an exercise
 public record SymbolTable(
         SortedSet<Integer> nodes,
         int controllers,
@@ -31,7 +32,8 @@ public record SymbolTable(
         Set<String> groups,
         Set<String> keys,
         Set<String> transactionalIds,
-        Map<String, Value.Type> lets) {
+        Map<String, Value.Type> lets,
+        boolean hasProgram) {
     public static SymbolTable of(int brokers, int controllers) {
         return new SymbolTable(
                 IntStream.rangeClosed(1, brokers + controllers)
@@ -44,7 +46,23 @@ public record SymbolTable(
                 new LinkedHashSet<>(),
                 new LinkedHashSet<>(),
                 new LinkedHashSet<>(),
-                new LinkedHashMap<>());
+                new LinkedHashMap<>(),
+                false);
+    }
+
+    /// The same names, in an exercise.
+    public SymbolTable withProgram() {
+        return new SymbolTable(
+                nodes,
+                controllers,
+                partitions,
+                producers,
+                consumers,
+                groups,
+                keys,
+                transactionalIds,
+                lets,
+                true);
     }
 
     /// The number of brokers.
@@ -65,6 +83,15 @@ public record SymbolTable(
     public Set<String> clients() {
         Set<String> all = new LinkedHashSet<>(producers);
         all.addAll(consumers);
+        return all;
+    }
+
+    /// The clients, and the program of an exercise.
+    Set<String> clientsOfConditions() {
+        Set<String> all = clients();
+        if (hasProgram) {
+            all.add(ProgramFacts.CLIENT);
+        }
         return all;
     }
 

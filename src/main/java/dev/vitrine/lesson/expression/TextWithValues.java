@@ -49,6 +49,7 @@ public final class TextWithValues {
                                     .map(String::valueOf)
                                     .collect(Collectors.joining(", "));
             case Value.Bool bool -> bool.toString();
+            case Value.Text(String text) -> text;
             case Value.Unknown() -> UNKNOWN;
         };
     }

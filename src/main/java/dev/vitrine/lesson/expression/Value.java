@@ -12,7 +12,8 @@ public sealed interface Value {
     enum Type {
         NUMBER("a number"),
         NUMBERS("a set of numbers"),
-        TRUTH("true or false");
+        TRUTH("true or false"),
+        TEXT("a text");
 
         public final String words;
 
@@ -46,6 +47,14 @@ public sealed interface Value {
         @Override
         public String toString() {
             return Boolean.toString(isTrue);
+        }
+    }
+
+    /// Only texts for students can use it.
+    record Text(String text) implements Value {
+        @Override
+        public String toString() {
+            return text;
         }
     }
 

@@ -309,6 +309,7 @@ public final class ActionReader {
             case "beginTransaction" -> transact(fields, TransactionCall.BEGIN);
             case "commitTransaction" -> transact(fields, TransactionCall.COMMIT);
             case "abortTransaction" -> transact(fields, TransactionCall.ABORT);
+            case "program", "feed" -> ExerciseReader.action(fields, symbols);
             case "addBroker" -> {
                 fields.part(kind); // Checks that it is an empty object.
                 yield new Action.AddBroker();

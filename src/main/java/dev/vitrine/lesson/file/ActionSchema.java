@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 public final class ActionSchema {
     static final int BROKERS_MAX = 9;
     static final int PARTITIONS_MAX = 200;
+    private static final int LINES_MAX = 200;
 
     private static final Kind PARTITION =
             new Whole(0, PARTITIONS_MAX - 1).orElse(LessonProducer.AS_PLANNED);
@@ -322,6 +323,15 @@ public final class ActionSchema {
                             TransactionCall.ABORT.method(),
                             new Text(),
                             "Makes a producer abort its transaction."),
+                    field(
+                            "program",
+                            new OneOf(List.of("start", "closeInput", "kill")),
+                            "In an exercise: start starts the student's command, closeInput ends"
+                                    + " its standard input, and kill kills it."),
+                    field(
+                            "feed",
+                            new Items(new Text(), 1, LINES_MAX),
+                            "In an exercise: writes these lines to the program's standard input."),
                     field(
                             "addBroker",
                             new Part(NEW_BROKER),

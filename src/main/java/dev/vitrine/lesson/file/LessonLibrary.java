@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 ///           kill-the-leader.json   a lesson, in English
 ///           de/kill-the-leader.json   its texts in German
 ///           fr/phrases.json        the texts of the window in a language of the user
+///           exercises/             a folder like this one, with the exercises
 ///           template.json          what a new lesson begins with
 ///           welcome.json           what the window shows first
 ///           glossary.json          the terms that lessons introduce
@@ -109,6 +110,11 @@ public final class LessonLibrary {
 
     public LessonLibrary in(String other) {
         return new LessonLibrary(folder, other);
+    }
+
+    /// The exercises that belong to these lessons.
+    public LessonLibrary exercises() {
+        return new LessonLibrary(folder.resolve("exercises"), language);
     }
 
     public Path folder() {

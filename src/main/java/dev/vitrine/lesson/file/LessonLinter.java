@@ -95,6 +95,8 @@ final class LessonLinter {
         LessonLinter linter = new LessonLinter(source, json);
         Set<Term> explained = new HashSet<>(lesson.knows() == null ? List.of() : lesson.knows());
         Set<String> clients = clients(lesson);
+        Place chapters =
+                lesson.isExercise() ? new Place("exercise", "tests") : new Place("chapters");
         int chapter = 0;
         for (Chapter each : lesson.chapters()) {
             Set<Expression> known = Set.of();
@@ -103,7 +105,7 @@ final class LessonLinter {
                 Place place =
                         lesson.isChallenge()
                                 ? new Place("challenge", "test", number++)
-                                : new Place("chapters", chapter, "steps", number++);
+                                : chapters.then(chapter, "steps", number++);
                 if (!lesson.isChallenge()) {
                     // A challenge checks its facts when the cluster has settled.
                     linter.checkNow(step, place);
@@ -192,6 +194,7 @@ final class LessonLinter {
     /// Whether the effect of an action comes later than the action.
     private static boolean hasLaterEffect(Action action) {
         return action instanceof Action.Send
+                || action instanceof Action.OfProgram
                 || action instanceof Action.Transact
                 || action instanceof Action.StartConsumer
                 || action instanceof Action.StopClient
@@ -371,6 +374,7 @@ final class LessonLinter {
                                     Action.ResumeClient _,
                                     Action.Send _,
                                     Action.DeleteKey _,
+                                    Action.OfProgram _,
                                     Action.Transact _,
                                     Action.AddBroker _,
                                     Action.Break _,

@@ -3,6 +3,7 @@ package dev.vitrine.lesson.file;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
 import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
@@ -68,7 +69,9 @@ public final class LessonReader {
         SchemaFields topology = fields.part("topology");
         int brokers = topology.integer("brokers");
         int controllers = topology.integerUpTo("controllers", ActionSchema.BROKERS_MAX - brokers);
-        return new LessonReader(name, SymbolTable.of(brokers, controllers), warnings)
+        SymbolTable symbols = SymbolTable.of(brokers, controllers);
+        return new LessonReader(
+                        name, fields.has("exercise") ? symbols.withProgram() : symbols, warnings)
                 .lesson(fields);
     }
 
@@ -76,7 +79,12 @@ public final class LessonReader {
         Topology topology = topology(fields.part("topology"));
         List<Chapter> chapters;
         Challenge challenge = null;
-        if (fields.has("challenge")) {
+        Exercise exercise = null;
+        if (fields.has("exercise")) {
+            ExerciseReader reader = new ExerciseReader(symbols, actions, steps);
+            exercise = reader.exercise(fields.part("exercise"));
+            chapters = reader.tests(fields.part("exercise"));
+        } else if (fields.has("challenge")) {
             ChallengeReader reader = new ChallengeReader(source, symbols, topology);
             chapters = List.of(reader.test(fields.part("challenge"), actions, steps));
             challenge = reader.challenge(fields.part("challenge"), steps);
@@ -99,7 +107,8 @@ public final class LessonReader {
                 chapters,
                 fields.integer("minutes"),
                 fields.has("knows") ? StepReader.terms(fields, "knows") : null,
-                challenge);
+                challenge,
+                exercise);
     }
 
     private Topology topology(SchemaFields fields) {

@@ -41,7 +41,7 @@ public final class LessonSchema {
     private static final int MINUTES_MAX = 240;
     private static final int SETTINGS_MAX = 8;
     private static final int VALUES_MAX = 10;
-    private static final int HINTS_MAX = 5;
+    static final int HINTS_MAX = 5;
 
     private static final Kind CONDITION =
             new Expressed("a condition over the state", "leader(orders-0) == 2");
@@ -68,7 +68,17 @@ public final class LessonSchema {
                             "for",
                             new Prose(),
                             "What the lesson waits for, as the student reads it."),
-                    field("withinMs", WITHIN, WITHIN_TEXT));
+                    field("withinMs", WITHIN, WITHIN_TEXT),
+                    field(
+                            "optional",
+                            new Bool(),
+                            "The lesson also continues when the time is over. For what only a wrong"
+                                    + " program does."),
+                    field(
+                            "deliver",
+                            new Bool(),
+                            "Lets held requests of clients and their responses pass one at a time,"
+                                    + " until the condition is true."));
 
     static final ObjectSchema FACT =
             choice(
@@ -95,7 +105,12 @@ public final class LessonSchema {
                             new Prose(),
                             "What the student reads when the fact does not hold. An expression in"
                                     + " braces becomes its value: {lost(orders)} orders are"
-                                    + " lost."));
+                                    + " lost."),
+                    field(
+                            "because",
+                            new Prose(),
+                            "In an exercise: how that came about. The student reads it below"
+                                    + " otherwise."));
 
     static final ObjectSchema CHOICE =
             object(
@@ -372,7 +387,7 @@ public final class LessonSchema {
             choice(
                     "lesson",
                     "a lesson",
-                    List.of("chapters", "challenge"),
+                    List.of("chapters", "challenge", "exercise"),
                     field(
                             "$schema",
                             new Text(),
@@ -425,7 +440,12 @@ public final class LessonSchema {
                             "challenge",
                             new Part(CHALLENGE),
                             "Instead of chapters: the student changes the cluster until it passes a"
-                                    + " test."));
+                                    + " test."),
+                    field(
+                            "exercise",
+                            new Part(ExerciseSchema.exercise(STEP)),
+                            "Instead of chapters: the student writes a program, and tests check"
+                                    + " it."));
 
     static final ObjectSchema COURSE_PART =
             object(

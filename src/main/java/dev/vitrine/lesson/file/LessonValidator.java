@@ -90,6 +90,13 @@ public final class LessonValidator {
         Json json = Json.parse(source, text);
         Lesson read = LessonReader.read(source, json, warnings::add);
         warnings.addAll(LessonLinter.of(source, read, json));
+        if (read.exercise() != null) {
+            return "an exercise with %s, %s and %s"
+                    .formatted(
+                            Quantity.of(read.chapters().size(), "test"),
+                            Quantity.of(read.exercise().hints().size(), "hint"),
+                            Quantity.of(read.facts().size(), "fact"));
+        }
         if (read.challenge() != null) {
             return "a challenge with %s to change, %s and %s"
                     .formatted(

@@ -8,6 +8,7 @@ import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Control;
+import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Lesson;
@@ -59,7 +60,9 @@ public final class LessonWriter {
             json.putAlways("knows", words(lesson.knows()));
         }
         write(json.part("topology"), lesson.topology());
-        if (lesson.challenge() == null) {
+        if (lesson.exercise() != null) {
+            write(json.part("exercise"), lesson.exercise(), lesson.chapters());
+        } else if (lesson.challenge() == null) {
             json.parts("chapters", lesson.chapters(), LessonWriter::write);
         } else {
             write(json.part("challenge"), lesson.challenge(), lesson.chapters().getFirst());
@@ -114,6 +117,16 @@ public final class LessonWriter {
         json.parts("test", test.steps(), (part, step) -> write(part.as(LessonSchema.STEP), step));
         json.put("solution", challenge.solution());
         json.put("success", Reference.marked(challenge.success(), challenge.references()));
+    }
+
+    private static void write(FieldWriter json, Exercise exercise, List<Chapter> tests) {
+        json.put("task", exercise.task());
+        json.put("hints", exercise.hints());
+        json.put("reads", exercise.reads());
+        json.put("writes", exercise.writes());
+        json.put("group", exercise.group());
+        json.parts("tests", tests, (part, test) -> write(part.as(LessonSchema.CHAPTER), test));
+        json.put("success", exercise.success());
     }
 
     private static void write(FieldWriter json, ChangeableSetting setting) {
@@ -190,6 +203,8 @@ public final class LessonWriter {
         json.put("for", wait.text().equals(until) ? "" : wait.text());
         json.put("until", until);
         json.put("withinMs", wait.withinMs());
+        json.put("optional", wait.isOptional());
+        json.put("deliver", wait.delivers());
     }
 
     private static void write(FieldWriter json, Expectation fact) {
@@ -197,6 +212,7 @@ public final class LessonWriter {
         json.put(fact.when().word(), fact.condition().toString());
         json.put("withinMs", fact.withinMs());
         json.put("otherwise", Reference.marked(fact.otherwise(), fact.references()));
+        json.put("because", fact.because());
     }
 
     private static void write(FieldWriter json, Question question) {
@@ -258,6 +274,10 @@ public final class LessonWriter {
             case Action.StopClient(String client) -> json.put("stopClient", client);
             case Action.PauseClient(String client) -> json.put("pauseClient", client);
             case Action.ResumeClient(String client) -> json.put("resumeClient", client);
+            case Action.StartProgram() -> json.put("program", "start");
+            case Action.CloseInput() -> json.put("program", "closeInput");
+            case Action.KillProgram() -> json.put("program", "kill");
+            case Action.Feed(List<String> lines) -> json.put("feed", lines);
             case Action.AddBroker() -> json.part("addBroker");
             case Action.Send(String producer, int records, int partition, var key, var value) -> {
                 FieldWriter send = json.part("send");

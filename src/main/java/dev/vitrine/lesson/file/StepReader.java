@@ -138,7 +138,7 @@ final class StepReader {
                 .forEach((name, field) -> {
                     if (!NAME.matcher(name).matches()
                             || RESERVED.contains(name)
-                            || Function.all().contains(name)) {
+                            || Function.isReserved(name)) {
                         throw fields.wrong(
                                 field.nameAt(),
                                 "\""
@@ -159,7 +159,12 @@ final class StepReader {
     private Wait waitFor(SchemaFields fields) {
         ParsedExpression until = condition(fields, "until");
         String text = fields.has("for") ? fields.text("for") : until.toString();
-        return new Wait(text, until, fields.integer("withinMs"));
+        return new Wait(
+                text,
+                until,
+                fields.integer("withinMs"),
+                fields.isTrue("optional"),
+                fields.isTrue("deliver"));
     }
 
     List<Expectation> expectations(SchemaFields parent, String field, String number) {
@@ -185,9 +190,13 @@ final class StepReader {
                 condition,
                 fields.integer("withinMs"),
                 otherwise,
-                fields.has("otherwise")
-                        ? texts.read(List.of(fields.string("otherwise")), symbols)
-                        : Map.of(),
+                fields.text("because"),
+                texts.read(
+                        Stream.of("otherwise", "because")
+                                .filter(fields::has)
+                                .map(fields::string)
+                                .toList(),
+                        symbols),
                 marked.references());
     }
 

@@ -188,6 +188,7 @@ public final class SessionReplay {
                     Action.StopClient _,
                     Action.CrashClient _,
                     Action.Transact _,
+                    Action.OfProgram _,
                     Action.AddBroker _,
                     Action.Reassign _,
                     Action.Elect _,

@@ -61,6 +61,12 @@ public final class ActionExecutor {
     /// Throws an exception for a user's action that is not allowed now.
     private volatile Consumer<Action> limits = _ -> {};
 
+    private volatile Consumer<Action.OfProgram> program =
+            _ -> {
+                throw new ClusterException(
+                        "there is no program: vitrine test runs an exercise with yours");
+            };
+
     /// @param timings the default settings of consumers
     public ActionExecutor(Cluster cluster, Workload workload, TimingPreset timings) {
         this.cluster = cluster;
@@ -74,6 +80,11 @@ public final class ActionExecutor {
     ///   allowed
     public void setLimits(Consumer<Action> limits) {
         this.limits = limits;
+    }
+
+    /// Says who runs the actions on the student's program. Until then they are rejected.
+    public void setProgram(Consumer<Action.OfProgram> program) {
+        this.program = program;
     }
 
     /// All actions so far.
@@ -187,6 +198,7 @@ public final class ActionExecutor {
                     workload.send(producer, records, partition, key, value);
             case Action.DeleteKey(String producer, String key) -> workload.delete(producer, key);
             case Action.Transact(String producer, var call) -> workload.call(producer, call);
+            case Action.OfProgram ofProgram -> program.accept(ofProgram);
         }
         return CompletableFuture.completedFuture(null);
     }

@@ -90,6 +90,7 @@ final class TurnButtons {
                     Action.ResumeClient _,
                     Action.Send _,
                     Action.DeleteKey _,
+                    Action.OfProgram _,
                     Action.Transact _ ->
                     false;
             case Action.Administrative _,

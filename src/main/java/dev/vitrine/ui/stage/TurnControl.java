@@ -67,6 +67,7 @@ record TurnControl(
             case Action.Administrative _,
                     Action.Unawaited _,
                     Action.AddBroker _,
+                    Action.OfProgram _,
                     Action.Break _,
                     Action.Time _ ->
                     null;

@@ -438,13 +438,15 @@ final class ExpressionEvaluatorTest {
         log(2, 3, 4, 5);
         group("Stable", 1, Map.of("orders", List.of(0)));
         String call =
-                function.word
-                        + function.parameters.stream()
-                                .map(ExpressionEvaluatorTest::example)
-                                .collect(Collectors.joining(", ", "(", ")"));
+                function == Function.WHO
+                        ? "who(missing(orders))"
+                        : function.word
+                                + function.parameters.stream()
+                                        .map(ExpressionEvaluatorTest::example)
+                                        .collect(Collectors.joining(", ", "(", ")"));
         String condition =
                 switch (function.type) {
-                    case TRUTH -> call;
+                    case TRUTH, TEXT -> call;
                     case NUMBER -> call + " == 1";
                     case NUMBERS -> call + " == {1}";
                 };
@@ -602,8 +604,9 @@ final class ExpressionEvaluatorTest {
                         Set.of("kitchen"),
                         Set.of("alice"),
                         Set.of("bank"),
-                        Map.of("old", Value.Type.NUMBER));
-        return ExpressionReader.condition("test", new Json.Str(new Json.At(1, 1), text), symbols);
+                        Map.of("old", Value.Type.NUMBER),
+                        true);
+        return ExpressionReader.any("test", new Json.Str(new Json.At(1, 1), text), symbols);
     }
 
     private void assertHolds(String condition) {

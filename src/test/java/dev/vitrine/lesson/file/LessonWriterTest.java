@@ -130,7 +130,11 @@ final class LessonWriterTest {
         assertThat(actions)
                 .as("an example of each action")
                 .extracting(Object::getClass)
-                .containsAll(SealedRecords.of(Action.class));
+                .containsAll(
+                        // ExerciseReaderTest writes the others.
+                        SealedRecords.of(Action.class).stream()
+                                .filter(kind -> !Action.OfProgram.class.isAssignableFrom(kind))
+                                .toList());
         Step step =
                 new Step(
                         "",

@@ -1,0 +1,37 @@
+"""Writes a meal for each order.
+
+It does not pass all tests yet. "vitrine exercise cook-every-order" prints the task.
+It needs the package confluent-kafka: pip install confluent-kafka
+"""
+
+import os
+
+from confluent_kafka import Consumer, Producer
+
+BROKERS = os.environ.get("KAFKA_BOOTSTRAP_SERVERS", "localhost:9092")
+
+
+def main() -> None:
+    consumer = Consumer(
+        {
+            "bootstrap.servers": BROKERS,
+            "group.id": "kitchen",
+            "auto.offset.reset": "earliest",
+            "enable.auto.commit": True,
+        }
+    )
+    producer = Producer({"bootstrap.servers": BROKERS})
+    consumer.subscribe(["orders"])
+    while True:
+        order = consumer.poll(1.0)
+        if order is None:
+            continue
+        if order.error():
+            print(order.error())
+            continue
+        producer.produce("meals", key=order.key(), value=order.value())
+        print("cooked for", order.key().decode())
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,20 @@
+"""Wrong: at least once."""
+
+import os
+
+from kafka import KafkaConsumer, KafkaProducer
+
+BROKERS = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
+
+
+def main() -> None:
+    consumer = KafkaConsumer(
+        "orders", bootstrap_servers=BROKERS, group_id="billing", enable_auto_commit=False
+    )
+    producer = KafkaProducer(bootstrap_servers=BROKERS, acks="all", retries=10)
+    for order in consumer:
+        producer.send("bills", key=order.key, value=order.value).get()
+        consumer.commit()
+
+
+main()

@@ -1,0 +1,18 @@
+"""Wrong: it has no retries, and never looks at the results."""
+
+import os
+import sys
+
+from kafka import KafkaProducer
+
+BROKERS = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
+
+
+def main() -> None:
+    producer = KafkaProducer(bootstrap_servers=BROKERS, acks="all")
+    for line in sys.stdin:
+        producer.send("orders", value=line.strip().encode())
+    producer.flush()
+
+
+main()
