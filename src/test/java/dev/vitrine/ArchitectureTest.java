@@ -213,6 +213,11 @@ final class ArchitectureTest {
     }
 
     @Test
+    void topicsAndProgramsAreDrawnWithoutAWindow() {
+        check(none("dev.vitrine.ui.flow..", "it only computes shapes", "javafx.."));
+    }
+
+    @Test
     void logIsDrawnWithoutAWindow() {
         String reason = "the stage and the views share it, and it only computes shapes";
         check(

@@ -22,6 +22,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Counters;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.TopicUsesFold;
 import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.projection.snapshot.TransactionsFold;
 import dev.vitrine.text.Message;
@@ -45,6 +46,7 @@ public final class Projector implements Copyable {
     private final ClientsFold clients = new ClientsFold(activity, runs);
     private final ClientNames names = new ClientNames(clients);
     private final DeliveriesFold deliveries = new DeliveriesFold(topics);
+    private final TopicUsesFold uses = new TopicUsesFold(clients);
     private final MessagesFold messages = new MessagesFold();
     private final FrameTrafficFold traffic = new FrameTrafficFold();
     private final GroupsFold groups = new GroupsFold(activity, topics, runs);
@@ -65,6 +67,7 @@ public final class Projector implements Copyable {
         names.timePassed(atMs);
         groups.timePassed(atMs);
         clients.timePassed(atMs);
+        uses.timePassed(atMs);
         diagnostics.apply(event, nodes.controller(), atMs);
         messages.timePassed(atMs);
     }
@@ -111,6 +114,7 @@ public final class Projector implements Copyable {
             case Event.TopicCreationFailed e -> topics.creationFailed(e);
             case Event.TopicDeleted e -> {
                 topics.topicDeleted(e);
+                uses.topicDeleted(e.topic());
                 groups.topicDeleted(e.topic(), e.atMs());
             }
             case Event.PartitionChanged e -> {
@@ -183,6 +187,9 @@ public final class Projector implements Copyable {
                 if (RequestApi.of(e.api()) == RequestApi.PRODUCE && clients.isFromOutside(e)) {
                     topics.fedFromOutside(about);
                 }
+                if (clients.isFromOutside(e)) {
+                    uses.requested(e, about);
+                }
                 groups.requested(e);
                 messages.requested(e, about);
                 deliveries.requested(e, about);
@@ -219,6 +226,7 @@ public final class Projector implements Copyable {
             case Event.ClientStarted e -> {
                 clients.started(e);
                 deliveries.started(e);
+                uses.started(e);
                 clientMetadata.started(e);
             }
             case Event.ConsumerStopping e -> runs.stopping(e);
@@ -266,6 +274,7 @@ public final class Projector implements Copyable {
                 topics.missing(),
                 clients.view(atMs, deliveries),
                 clientMetadata.view(),
+                uses.view(),
                 groups.view(),
                 transactions.view(),
                 messages.ofClients(),

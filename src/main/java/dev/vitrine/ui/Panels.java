@@ -10,9 +10,11 @@ import dev.vitrine.ui.panel.CollapsiblePane;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.InspectorPanel;
 import dev.vitrine.ui.panel.MetricRow;
+import dev.vitrine.ui.panel.PictureSwitch;
 import dev.vitrine.ui.panel.ZoomControl;
 import dev.vitrine.ui.run.RunView;
 
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -50,6 +52,7 @@ final class Panels {
     private final Drawer drawer;
     private final MetricRow metrics;
     private final ZoomControl zoom;
+    private final PictureSwitch picture = new PictureSwitch();
     private Supplier<List<Node>> focusOrder = List::of;
 
     /// Whether panels are changing for projector mode or for a selection. That is not stored.
@@ -82,6 +85,7 @@ final class Panels {
                             view.stage().redraw();
                         });
         view.layout().choose(preferences.level());
+        connectPicture(view);
         folds.put(
                 Side.LEFT,
                 new CollapsiblePane(
@@ -97,6 +101,15 @@ final class Panels {
         appearance.onChange(this::applyStyle);
     }
 
+    /// A lesson speaks of brokers, so only free play has the other picture.
+    private void connectPicture(RunView view) {
+        picture.topicsProperty().set(preferences.showsTopics());
+        picture.topicsProperty().subscribe((was, now) -> preferences.showTopics(now));
+        picture.visibleProperty().bind(Bindings.not(hasLesson));
+        zoom.visibleProperty().bind(picture.topicsProperty().not().or(hasLesson));
+        zoom.visibleProperty().subscribe(showsBrokers -> view.showTopics(!showsBrokers));
+    }
+
     /// Puts the panels and the bars into the window.
     ///
     /// @param coveredStage the stage with the window's messages
@@ -108,7 +121,9 @@ final class Panels {
             Node filmBar,
             Node timeBar,
             GlossaryPanel glossary) {
-        regions.stagePlace().getChildren().setAll(coveredStage, zoom);
+        regions.stagePlace().getChildren().setAll(coveredStage, picture, zoom);
+        StackPane.setAlignment(picture, Pos.BOTTOM_LEFT);
+        StackPane.setMargin(picture, new Insets(0, 0, ZOOM_MARGIN, ZOOM_MARGIN));
         StackPane.setAlignment(zoom, Pos.BOTTOM_RIGHT);
         StackPane.setMargin(zoom, new Insets(0, ZOOM_MARGIN, ZOOM_MARGIN, 0));
         BorderPane frame = regions.frame();

@@ -229,7 +229,9 @@ public final class VitrineWindow implements AutoCloseable {
     private void connectParts() {
         view.setListener(follower);
         view.stage().setOnAction(brokers::act);
-        view.layout().setOnPress(new StageClicks(view.stage(), bar, panels, tabs)::press);
+        StageClicks clicks = new StageClicks(view.stage(), bar, panels, tabs);
+        view.layout().setOnPress(clicks::press);
+        view.flow().setOnPress(clicks::press);
         tabs.drawer().setOnAction(brokers::act);
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);

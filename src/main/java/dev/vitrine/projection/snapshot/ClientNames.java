@@ -49,7 +49,11 @@ public final class ClientNames implements Copyable {
 
     /// How faults name the client with a name. They go by client id, and so hit all that have it.
     public static LinkEnd endOf(String name) {
-        return LinkEnd.ofClient(NUMBER.matcher(name).replaceFirst(""));
+        return LinkEnd.ofClient(clientIdOf(name));
+    }
+
+    static String clientIdOf(String name) {
+        return NUMBER.matcher(name).replaceFirst("");
     }
 
     /// Learns from an event, and returns it with names in place of client ids.

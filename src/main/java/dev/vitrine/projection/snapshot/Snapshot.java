@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 /// @param missingTopics why an internal topic cannot be created, by the topic's name
 /// @param clients in the order of their arrival
 /// @param clientMetadata the cached metadata of the app's clients, by client
+/// @param topicUses which client writes and reads which topics, in the order of their arrival
 /// @param groups by name
 /// @param transactions by transactional id, at most [SnapshotLimits#TRANSACTIONAL_IDS_MAX]
 /// @param messages requests of clients, newest last, at most [SnapshotLimits#MESSAGES_MAX]
@@ -38,6 +39,7 @@ public record Snapshot(
         Map<String, String> missingTopics,
         List<ClientView> clients,
         List<ClientMetadata> clientMetadata,
+        List<TopicUse> topicUses,
         List<GroupView> groups,
         List<TransactionView> transactions,
         List<Message> messages,
@@ -57,6 +59,7 @@ public record Snapshot(
                     List.of(),
                     List.of(),
                     Map.of(),
+                    List.of(),
                     List.of(),
                     List.of(),
                     List.of(),
@@ -784,6 +787,7 @@ public record Snapshot(
                 missingTopics,
                 otherClients,
                 clientMetadata,
+                topicUses,
                 otherGroups,
                 transactions,
                 messages,

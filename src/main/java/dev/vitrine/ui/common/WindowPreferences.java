@@ -209,6 +209,15 @@ public final class WindowPreferences {
         set("zoom", level == null ? AUTOMATIC : level.name().toLowerCase(Locale.ROOT));
     }
 
+    /// Whether the stage of free play shows topics and programs instead of the brokers.
+    public boolean showsTopics() {
+        return kept.getProperty("picture", "").equals("topics");
+    }
+
+    public void showTopics(boolean isChosen) {
+        set("picture", isChosen ? "topics" : "brokers");
+    }
+
     /// The height that the user chose; zero for none.
     public double drawerHeight() {
         return number("drawer", 0, SIDE_MAX, 0);

@@ -28,11 +28,18 @@ public final class MarkNames {
     private final DrawingBuilder drawing;
     private final Box room;
     private final Tint on;
+    private final TextStyle style;
     private final List<Box> taken = new ArrayList<>();
 
     /// @param room for all names; its height is a multiple of [#LINE]
     /// @param on the background
     public MarkNames(DrawingBuilder drawing, Box room, Tint on) {
+        this(drawing, room, on, TextStyle.SMALL_STRONG);
+    }
+
+    /// @param style no higher than [#LINE]
+    public MarkNames(DrawingBuilder drawing, Box room, Tint on, TextStyle style) {
+        this.style = style;
         this.drawing = drawing;
         this.room = room;
         this.on = on;
@@ -46,7 +53,7 @@ public final class MarkNames {
     /// @return its box; null if there is no room for it
     public @Nullable Box write(double x, String sign, String text, Ink ink) {
         double signWidth = drawing.width(HERE, TextStyle.MONO);
-        double textWidth = drawing.width(text, TextStyle.SMALL_STRONG);
+        double textWidth = drawing.width(text, style);
         double width = text.isEmpty() ? signWidth : signWidth + SIGN_GAP + textWidth;
         double signX = Math.max(room.x(), Math.min(x - signWidth / 2, room.right() - signWidth));
         boolean isTextFirst = signX + width > room.right();
@@ -62,7 +69,18 @@ public final class MarkNames {
         }
         if (!text.isEmpty()) {
             double textX = isTextFirst ? box.x() : signX + signWidth + SIGN_GAP;
-            drawing.label(textX, y, text, TextStyle.SMALL_STRONG, ink, on);
+            drawing.label(textX, y, text, style, ink, on);
+        }
+        return box;
+    }
+
+    /// Writes a text without a sign, at the left.
+    ///
+    /// @return its box; null if there is no room for it
+    public @Nullable Box write(String text, Ink ink) {
+        Box box = place(room.x(), drawing.width(text, style));
+        if (box != null) {
+            drawing.label(box.x(), box.centreY() + 1, text, style, ink, on);
         }
         return box;
     }

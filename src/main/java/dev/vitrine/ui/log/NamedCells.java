@@ -12,6 +12,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
+import java.util.function.Function;
 
 /// Draws cells with the text of their record.
 ///
@@ -21,7 +22,11 @@ import java.util.Map;
 /// @param outOfDate the offsets whose cells are grey, with the room for words at their foot
 /// @param showsValues whether cells have a second line, with the value below the key
 record NamedCells(
-        LogTrack track, ReplicaRole role, Map<Long, Double> outOfDate, boolean showsValues) {
+        LogTrack track,
+        ReplicaRole role,
+        Map<Long, Double> outOfDate,
+        boolean showsValues,
+        Function<Cell, String> texts) {
     static final double RADIUS = 5;
     private static final double EDGE = 1.5;
     private static final double OFFLINE_SHARE = 0.3;
@@ -36,7 +41,7 @@ record NamedCells(
     private static final double TWO_LINES = 34;
 
     /// A row shows its values only if they all fit.
-    static NamedCells of(LogRow row, LogTrack track) {
+    static NamedCells of(LogRow row, LogTrack track, Function<Cell, String> texts) {
         double room = track.window().cellWidth() - CellLabel.AIR;
         boolean fit =
                 track.box().height() >= TWO_LINES
@@ -44,7 +49,8 @@ record NamedCells(
                                 .filter(cell -> !cell.isTombstone())
                                 .allMatch(cell ->
                                         track.drawing().width(value(cell), TextStyle.BODY) <= room);
-        return new NamedCells(track, row.role(), new OutOfDateWords(row, track).heights(), fit);
+        return new NamedCells(
+                track, row.role(), new OutOfDateWords(row, track).heights(), fit, texts);
     }
 
     private static String value(Cell cell) {
@@ -103,7 +109,7 @@ record NamedCells(
         }
         double lower = TextStyle.BODY.height();
         Box upper = new Box(box.x(), box.y(), box.width(), box.height() - lower / 2);
-        CellLabel key = CellLabel.of(cell.text(), upper, drawing::width);
+        CellLabel key = CellLabel.of(texts.apply(cell), upper, drawing::width);
         double keyY = box.centreY() - lower / 2;
         double valueY = box.centreY() + key.style().height() / 2 + 1;
         drawing.labelCentred(box.centreX(), keyY, key.text(), key.style(), Tint.of(ink), on);
@@ -192,7 +198,7 @@ record NamedCells(
     private void text(Cell cell, Box box, Ink ink, Tint on) {
         if (hasText(cell, box)) {
             DrawingBuilder drawing = track.drawing();
-            CellLabel label = CellLabel.of(cell.text(), box, drawing::width);
+            CellLabel label = CellLabel.of(texts.apply(cell), box, drawing::width);
             drawing.labelCentred(
                     box.centreX(), box.centreY(), label.text(), label.style(), Tint.of(ink), on);
         }

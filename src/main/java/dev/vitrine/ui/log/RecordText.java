@@ -41,6 +41,13 @@ public final class RecordText {
         return sent.content().isBlank() ? "#" + sent.number() : firstWord(sent.content().strip());
     }
 
+    /// For a cell that is as wide as its text: the key, or else all of the content.
+    public static String onWideCell(RecordRow row) {
+        return row.control() != null || hasKey(row) || content(row).isEmpty()
+                ? onCell(row)
+                : content(row);
+    }
+
     private static String firstWord(String content) {
         int end = 0;
         while (end < content.length() && !endsWord(content, end)) {
@@ -92,7 +99,7 @@ public final class RecordText {
     }
 
     /// What a large cell shows below the key; empty for nothing.
-    static String belowKey(RecordRow row) {
+    public static String belowKey(RecordRow row) {
         if (row.control() != null || !hasKey(row)) {
             return "";
         }

@@ -12,6 +12,7 @@ import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.Run;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.flow.FlowLayout;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.RunSlider;
 import dev.vitrine.ui.panel.TimeBar;
@@ -49,8 +50,12 @@ public final class RunView implements AutoCloseable {
         void onAnotherRun();
     }
 
+    /// The controls at the bottom of the stage.
+    private static final double CONTROLS_HEIGHT = 34;
+
     private final WindowModel model = new WindowModel();
     private final StageLayout layout = new StageLayout();
+    private final FlowLayout flow = new FlowLayout(CONTROLS_HEIGHT);
     private final DrawingView stage = new DrawingView(layout);
     private final TimeTravel travel;
     private final Pulse pulse;
@@ -60,8 +65,10 @@ public final class RunView implements AutoCloseable {
     public RunView(Commands commands) {
         travel = new TimeTravel(commands, this::changeRun);
         pulse = new Pulse(this::show, this::frame, travel, this::tick);
-        layout.setContents(
-                new StageRecords(new ShownLogs(travel::data, commands::ask), System::nanoTime));
+        StageRecords records =
+                new StageRecords(new ShownLogs(travel::data, commands::ask), System::nanoTime);
+        layout.setContents(records);
+        flow.setContents(records);
         stage.selectionProperty().bindBidirectional(model.selectionProperty());
         model.marksProperty().subscribe(stage::setMarks);
     }
@@ -77,6 +84,16 @@ public final class RunView implements AutoCloseable {
 
     public StageLayout layout() {
         return layout;
+    }
+
+    /// The picture by topics and programs.
+    public FlowLayout flow() {
+        return flow;
+    }
+
+    /// Chooses the stage's picture: topics and programs, or else the brokers.
+    public void showTopics(boolean isChosen) {
+        stage.setSource(isChosen ? flow : layout);
     }
 
     /// The shown snapshot and the selection.

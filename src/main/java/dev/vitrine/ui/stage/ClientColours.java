@@ -5,12 +5,14 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.ui.theme.Ink;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /// The colours of clients and groups. They stay for the whole run, and the members of a group have
 /// the group's colour. Producers and consumers never share one, and none has the hue of one of the
 /// first three partitions.
-final class ClientColours {
+public final class ClientColours {
     /// @param fill for marks
     record Colour(Ink fill, Ink text) {}
 
@@ -34,10 +36,16 @@ final class ClientColours {
     /// The colour for texts; grey for a client that has no number.
     static Ink ink(StageClient client) {
         GroupView group = client.group();
-        ClientView view = client.view();
-        if (group != null) {
-            return of(group).text();
-        }
+        return group != null ? ink(group) : ink(client.view());
+    }
+
+    /// The colour for texts about a group.
+    public static Ink ink(GroupView group) {
+        return of(group).text();
+    }
+
+    /// The colour for texts about a client without a group.
+    public static Ink ink(@Nullable ClientView view) {
         if (view == null || view.run().ordinal() == ClientRun.UNKNOWN) {
             return Ink.MUTED;
         }

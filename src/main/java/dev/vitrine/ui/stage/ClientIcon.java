@@ -8,15 +8,15 @@ import dev.vitrine.ui.theme.Tint;
 
 /// The icon before a client's name, in its colour: an arrow into a log for a producer, and out of
 /// one for a consumer.
-final class ClientIcon {
+public final class ClientIcon {
     private static final double SIDE = 18;
 
     /// With the gap before the name.
-    static final double WIDTH = SIDE + 5;
+    public static final double WIDTH = SIDE + 5;
 
     private ClientIcon() {}
 
-    static void draw(
+    public static void draw(
             DrawingBuilder drawing, double x, double centreY, boolean produces, Ink ink, Tint on) {
         Box box = new Box(x, Math.round(centreY - SIDE / 2), SIDE, SIDE);
         drawing.add(new Shape.Plate(box, 5, Tint.mix(ink, 0.16, on), null, 0, Shape.Dash.SOLID));

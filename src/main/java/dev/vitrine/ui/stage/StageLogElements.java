@@ -22,8 +22,8 @@ import dev.vitrine.ui.theme.Ink;
 
 /// Describes a log with named cells for the mouse and for screen readers: each cell and each mark.
 /// It also writes how many records have no cell.
-record StageLogElements(LogDrawing drawn) {
-    void add() {
+public record StageLogElements(LogDrawing drawn) {
+    public void add() {
         drawn.eachCell(this::cell);
         older();
         ReplicaView log = drawn.row().log();

@@ -221,6 +221,7 @@ final class DiagnosticsElementsTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 empty.counters(),
                 false,
                 empty.timeline(),

@@ -1,0 +1,208 @@
+package dev.vitrine.ui.flow;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawingSource;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/// Draws topics and programs in three columns: programs that only write, the topics, and programs
+/// that read. What a program writes lies below what it reads, so a cycle needs no special case. The
+/// drawing scrolls if it is too high.
+public final class FlowLayout implements DrawingSource {
+    /// The topics and programs that get a card. A line counts the others.
+    private static final int TOPICS_MAX = 40;
+
+    private static final int PROGRAMS_MAX = 40;
+
+    /// The stage keeps the records of so many partitions. With more, cells have no names.
+    private static final int NAMED_ROWS_MAX = 32;
+
+    private static final double MARGIN = 14;
+    private static final double NOTE = 22;
+
+    /// The widths of the programs and of the arrows, as shares of the drawing and in pixels.
+    private static final double PROGRAM_SHARE = 0.16;
+
+    private static final double PROGRAM_MIN = 104;
+    private static final double PROGRAM_MAX = 230;
+    private static final double WRITER_SHARE = 0.85;
+    private static final double ARROW_SHARE = 0.055;
+    private static final double ARROW_MIN = 24;
+    private static final double ARROW_MAX = 84;
+
+    private final double foot;
+    private RecordContents contents = RecordContents.NONE;
+    private Findings findings = Findings.NONE;
+    private Predicate<DrawnElement> onPress = element -> false;
+    private boolean isWaiting;
+
+    /// @param foot the height at the bottom that stays free, for controls that lie over the drawing
+    public FlowLayout(double foot) {
+        this.foot = foot;
+    }
+
+    /// @param contents the records in the logs
+    public void setContents(RecordContents contents) {
+        this.contents = contents;
+    }
+
+    /// The caller redraws the picture.
+    public void setFindings(Findings findings) {
+        this.findings = findings;
+    }
+
+    /// @param onPress gets each element that is pressed, and says whether it has handled it
+    public void setOnPress(Predicate<DrawnElement> onPress) {
+        this.onPress = onPress;
+    }
+
+    @Override
+    public String id() {
+        return "flow";
+    }
+
+    @Override
+    public boolean pressed(DrawnElement element) {
+        return onPress.test(element);
+    }
+
+    @Override
+    public boolean isButton(DrawnElement element) {
+        return element.subject() != null;
+    }
+
+    @Override
+    public boolean isMoving() {
+        return isWaiting;
+    }
+
+    @Override
+    public String describe(Snapshot snapshot) {
+        return say(
+                "The stage: %s {topic|topics}, %s {program|programs}",
+                snapshot.topics().stream().filter(topic -> !topic.internal()).count(),
+                Programs.of(snapshot, findings.own()).size());
+    }
+
+    @Override
+    public Drawing draw(DrawingInput input, TextMeasure measure) {
+        DrawingBuilder drawing = new DrawingBuilder(measure);
+        List<Program> programs = Programs.of(input.snapshot(), findings.own());
+        List<TopicView> topics = TopicOrder.of(input.snapshot(), programs);
+        if (topics.isEmpty()) {
+            isWaiting = false;
+            drawing.emptyMessage(input.width(), input.height(), say("No topics yet"));
+            return drawing.drawing(input.width(), input.height());
+        }
+        List<Program> shown =
+                programs.stream()
+                        .sorted(
+                                Comparator.comparing(
+                                        each -> programs.size() > PROGRAMS_MAX && !each.isHere()))
+                        .limit(PROGRAMS_MAX)
+                        .toList();
+        long version = contents.version();
+        Sheet sheet = new Sheet(drawing, input, contents, findings, shown);
+        double bottom = draw(sheet, topics.stream().limit(TOPICS_MAX).toList());
+        if (topics.size() > TOPICS_MAX || programs.size() > PROGRAMS_MAX) {
+            String more =
+                    say(
+                            "Not shown: %s {topic|topics}, %s {program|programs}",
+                            grouped(Math.max(0, topics.size() - TOPICS_MAX)),
+                            grouped(programs.size() - shown.size()));
+            Tint ink = Tint.of(Ink.MUTED);
+            drawing.labelCentred(
+                    input.width() / 2,
+                    bottom + NOTE / 2,
+                    more,
+                    TextStyle.BODY,
+                    ink,
+                    Tint.of(Ink.STAGE));
+            bottom += NOTE;
+        }
+        isWaiting = contents.ask() || contents.version() != version;
+        double height = bottom + Math.max(foot, MARGIN);
+        return drawing.drawing(input.width(), Math.max(input.height(), height));
+    }
+
+    /// @return the lower edge of the lowest card
+    private double draw(Sheet sheet, List<TopicView> topics) {
+        double width = sheet.input().width();
+        double height = sheet.input().height() - MARGIN - Math.max(foot, MARGIN);
+        List<Program> writers = sheet.programs().stream().filter(FlowLayout::onlyWrites).toList();
+        List<Program> readers =
+                sheet.programs().stream().filter(each -> !onlyWrites(each)).toList();
+        double right = Math.rint(Math.clamp(width * PROGRAM_SHARE, PROGRAM_MIN, PROGRAM_MAX));
+        double left = Math.rint(Math.max(PROGRAM_MIN, right * WRITER_SHARE));
+        double arrows = Math.rint(Math.clamp(width * ARROW_SHARE, ARROW_MIN, ARROW_MAX));
+        double x = MARGIN + (writers.isEmpty() ? 0 : left + arrows);
+        double end = width - MARGIN - (readers.isEmpty() ? 0 : right + arrows);
+
+        List<TopicCard> cards =
+                topics.stream().map(topic -> new TopicCard(sheet, topic, end - x)).toList();
+        Density density = density(cards, height);
+        Map<TopicCard, Box> places = new LinkedHashMap<>();
+        double y = MARGIN + Math.rint(Math.max(0, height - height(cards, density)) / 2);
+        for (TopicCard card : cards) {
+            places.put(card, new Box(x, y, end - x, card.height(density)));
+            y += card.height(density) + density.gap();
+        }
+        double bottom = y - density.gap();
+        double high = Math.max(height, bottom - MARGIN);
+        List<SideColumn> sides =
+                List.of(
+                        new SideColumn(sheet, writers, new Box(MARGIN, MARGIN, left, high), places),
+                        new SideColumn(
+                                sheet,
+                                readers,
+                                new Box(width - MARGIN - right, MARGIN, right, high),
+                                places));
+        sides.getFirst().draw();
+        places.forEach((card, box) -> card.draw(box, density));
+        sides.getLast().draw();
+        return sides.stream().mapToDouble(SideColumn::bottom).reduce(bottom, Math::max);
+    }
+
+    /// The student's program stays at the right until it is clear that it only writes.
+    private static boolean onlyWrites(Program program) {
+        return program.reads().isEmpty()
+                && program.group().isEmpty()
+                && !program.writes().isEmpty();
+    }
+
+    private static Density density(List<TopicCard> cards, double room) {
+        if (cards.stream().mapToInt(TopicCard::rowCount).sum() > NAMED_ROWS_MAX) {
+            return Density.SQUARES;
+        }
+        for (Density density : List.of(Density.LARGE, Density.ROOMY, Density.TIGHT, Density.LOW)) {
+            if (height(cards, density) <= room) {
+                return density;
+            }
+        }
+        // It scrolls anyway, so the cells can keep their values.
+        return Density.TIGHT;
+    }
+
+    private static double height(List<TopicCard> cards, Density density) {
+        return cards.stream().mapToDouble(card -> card.height(density) + density.gap()).sum()
+                - density.gap();
+    }
+}

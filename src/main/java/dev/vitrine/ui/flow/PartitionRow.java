@@ -1,0 +1,301 @@
+package dev.vitrine.ui.flow;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.DeletedPlaces;
+import dev.vitrine.ui.log.EmptyPlaces;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogLabels;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.MarkNames;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.stage.ClientColours;
+import dev.vitrine.ui.stage.LogScroll;
+import dev.vitrine.ui.stage.StageLogElements;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+
+/// One partition on the card of its topic: the leader's log, and below it the committed offsets.
+final class PartitionRow {
+    /// The cells that a row has at most.
+    private static final int COLUMNS_MAX = 48;
+
+    /// The groups whose offsets a row shows. Running groups come first.
+    private static final int GROUPS_MAX = 3;
+
+    private static final double OFFSETS = 16;
+    private static final double BELOW = 5;
+    private static final double AFTER_END = 8;
+    private static final double SQUARE_PITCH = 12;
+
+    /// The room before the cells for the number of older records.
+    private static final double OLDER = 72;
+
+    private static final double FRAME = 2.5;
+    private static final double FRAME_RADIUS = 7;
+    private static final int HUES_PER_TOPIC = 3;
+
+    private final Sheet sheet;
+    private final PartitionView partition;
+    private final int hue;
+    private final @Nullable ReplicaView log;
+    private final List<Findings.Mark> marks;
+    private final List<Reader> readers = new ArrayList<>();
+
+    private record Reader(GroupView group, Lag lag, Program program) {}
+
+    /// @param topicOrdinal decides the colour, which is the same as on the brokers
+    PartitionRow(Sheet sheet, PartitionView partition, int topicOrdinal) {
+        this.sheet = sheet;
+        this.partition = partition;
+        hue = hue(topicOrdinal) + partition.id().partition();
+        ReplicaView leader = partition.log(partition.leader());
+        log =
+                leader != null
+                        ? leader
+                        : partition.logs().stream()
+                                .max(Comparator.comparingLong(ReplicaView::logEndOffset))
+                                .orElse(null);
+        marks = sheet.findings().at(partition.id());
+        sheet.programs().stream()
+                .sorted(Comparator.comparing(program -> !program.isHere()))
+                .forEach(this::addReader);
+    }
+
+    /// That of a topic's first partition.
+    static int hue(int topicOrdinal) {
+        return topicOrdinal * HUES_PER_TOPIC;
+    }
+
+    private void addReader(Program program) {
+        GroupView group = sheet.snapshot().group(program.group());
+        boolean isMarked = marks.stream().anyMatch(Findings.Committed.class::isInstance);
+        if (group == null || readers.size() == GROUPS_MAX || isMarked) {
+            return;
+        }
+        group.lags().stream()
+                .filter(lag -> lag.id().equals(partition.id()))
+                .forEach(lag -> readers.add(new Reader(group, lag, program)));
+    }
+
+    double height(Density density) {
+        return density.cellHeight()
+                + (density.hasOffsets() ? OFFSETS : 2)
+                + (readers.size() + marks.size()) * MarkNames.LINE
+                + BELOW;
+    }
+
+    /// How many cells the log needs.
+    long count() {
+        return log == null ? 0 : log.logEndOffset();
+    }
+
+    /// The records that may get a cell, as far as they are known.
+    List<RecordRow> records() {
+        ReplicaView shown = log;
+        if (shown == null) {
+            return List.of();
+        }
+        long from = Math.max(shown.logStartOffset(), first(COLUMNS_MAX));
+        long to = Math.min(shown.logEndOffset(), from + COLUMNS_MAX);
+        sheet.contents().want(partition, shown, isUp(shown), from, to);
+        return LongStream.range(from, to)
+                .mapToObj(offset -> sheet.contents().row(shown, offset))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private boolean isUp(ReplicaView shown) {
+        NodeView node = sheet.snapshot().node(shown.node());
+        return node != null && node.isUp();
+    }
+
+    /// The offset of the first cell: the newest records are shown, or else the marked ones.
+    private long first(int columns) {
+        if (count() <= columns) {
+            return 0;
+        }
+        long newest =
+                Math.min(
+                        new LogScroll(partition, columns).first(sheet.input().nowMs()),
+                        count() - columns / 2 - 1);
+        return marks.stream()
+                .mapToLong(mark -> Math.max(0, mark.offset() - columns / 4))
+                .reduce(newest, Math::min);
+    }
+
+    /// @param room for the cells, and as high as [#height]
+    /// @param deleted why records of this topic are deleted; empty if that is not known
+    void draw(Box room, double namedPitch, Density density, String deleted) {
+        ReplicaView shown = log;
+        if (shown == null) {
+            return;
+        }
+        boolean isNamed = density != Density.SQUARES;
+        double pitch = isNamed ? namedPitch : SQUARE_PITCH;
+        double before = isNamed && count() * pitch > room.width() ? OLDER : 0;
+        int columns = Math.max(1, (int) ((room.width() - before) / pitch));
+        columns = isNamed ? Math.min(columns, COLUMNS_MAX) : columns;
+        OffsetWindow window = new OffsetWindow(room.x() + before, pitch, first(columns), columns);
+        Box cells = new Box(room.x(), room.y(), room.width(), density.cellHeight());
+        LogRow row =
+                new LogRow(
+                        shown,
+                        isUp(shown) ? ReplicaRole.LEADER : ReplicaRole.GONE,
+                        shown.highWatermark(),
+                        LogRow.NEVER,
+                        hue,
+                        List.of(),
+                        List.of(),
+                        isNamed ? sheet.contents() : null);
+        LogTrack track =
+                new LogTrack(
+                        sheet.drawing(),
+                        sheet.input().palette(),
+                        cells,
+                        window,
+                        Sheet.CARD,
+                        new Signs());
+        LogDrawing drawn = new LogDrawing(row, track);
+        if (isNamed) {
+            sheet.contents().want(partition, shown, isUp(shown), window.from(), window.to());
+        }
+        drawn.draw(sheet.input().highlight(), CellWidths::text);
+        if (isNamed) {
+            new EmptyPlaces(row, track).draw(count() == 0 ? Math.min(window.to(), 3) : 0);
+            new DeletedPlaces(row, track).draw(deleted);
+            new StageLogElements(drawn).add();
+        }
+        if (density.hasOffsets()) {
+            offsets(row, track);
+        }
+        double top = cells.bottom() + (density.hasOffsets() ? OFFSETS : 2);
+        Box lines = new Box(room.x(), top, room.width(), room.bottom() - BELOW - top);
+        MarkNames names = new MarkNames(sheet.drawing(), lines, Sheet.CARD, TextStyle.NAME);
+        marks.forEach(mark -> draw(mark, track, names));
+        readers.forEach(reader -> draw(reader, track, names));
+    }
+
+    private void offsets(LogRow row, LogTrack track) {
+        if (sheet.drawing().width(grouped(count()), TextStyle.MONO) < track.window().cellWidth()) {
+            new LogLabels(row, track).offsets(track.box().bottom() + OFFSETS / 2 + 1);
+        }
+    }
+
+    private void draw(Findings.Mark mark, LogTrack track, MarkNames names) {
+        String id = partition.id() + "-" + marks.indexOf(mark);
+        switch (mark) {
+            case Findings.Records records -> {
+                Tint red = Tint.of(Ink.DANGER);
+                for (long offset : records.offsets()) {
+                    if (track.window().shows(offset) && offset < count()) {
+                        Box box = track.cell(offset).inset(-1.5);
+                        sheet.drawing()
+                                .add(
+                                        new Shape.Plate(
+                                                box,
+                                                FRAME_RADIUS,
+                                                null,
+                                                red,
+                                                FRAME,
+                                                Shape.Dash.SOLID));
+                    }
+                }
+                Words words = new Words("wrong-" + id, mark.text(), Ink.DANGER_TEXT, null);
+                write(words, MarkNames.HERE, mark.offset(), track, names);
+            }
+            case Findings.Committed _ -> {
+                Words words = new Words("moment-" + id, mark.text(), Ink.ACCENT, null);
+                write(words, MarkNames.COMMITTED, mark.offset(), track, names);
+            }
+        }
+    }
+
+    private void draw(Reader reader, LogTrack track, MarkNames names) {
+        Lag lag = reader.lag;
+        String text =
+                lag.committed() < 0
+                        ? say("nothing committed")
+                        : say("committed %s, lag %s", grouped(lag.committed()), grouped(lag.lag()));
+        String name =
+                sheet.lines(reader.program.title(), TextStyle.NAME, track.box().width() / 3, 1)
+                        .getFirst();
+        Words words =
+                new Words(
+                        "committed-" + partition.id() + "-" + reader.group.name(),
+                        readers.size() > 1 ? name + ": " + text : text,
+                        ClientColours.ink(reader.group),
+                        new Subject.OfGroup(reader.group.name()));
+        write(words, lag.committed() < 0 ? "" : MarkNames.COMMITTED, lag.committed(), track, names);
+    }
+
+    /// @param subject what a click selects
+    private record Words(String id, String text, Ink ink, @Nullable Subject subject) {}
+
+    /// A sign points at the cell of its offset. An offset that has no place has no sign.
+    private void write(Words words, String sign, long offset, LogTrack track, MarkNames names) {
+        OffsetWindow window = track.window();
+        boolean hasPlace = !sign.isEmpty() && window.showsEdge(offset);
+        double x = hasPlace ? place(offset, track) : track.box().x();
+        String text = sheet.drawing().fit(words.text, track.box().width(), TextStyle.NAME);
+        Box box = hasPlace ? names.write(x, sign, text, words.ink) : names.write(text, words.ink);
+        if (box != null) {
+            DrawnElement.Role role = DrawnElement.Role.READING;
+            sheet.drawing()
+                    .add(
+                            new DrawnElement(
+                                    words.id,
+                                    role,
+                                    words.text,
+                                    "",
+                                    words.text,
+                                    box,
+                                    words.subject));
+        }
+    }
+
+    /// The middle of a record's cell. The place after the last record is close to that record.
+    private double place(long offset, LogTrack track) {
+        Box cell = track.cell(offset);
+        return offset < count() ? cell.centreX() : cell.x() + AFTER_END;
+    }
+
+    TopicPartition id() {
+        return partition.id();
+    }
+
+    Subject subject() {
+        return new Subject.OfPartition(id().topic(), id().partition());
+    }
+
+    /// Whether something is the partition or one of its replicas.
+    boolean has(Subject subject) {
+        return subject.equals(subject())
+                || (subject instanceof Subject.OfReplica(String topic, int number, int _)
+                        && id().equals(new TopicPartition(topic, number)));
+    }
+}

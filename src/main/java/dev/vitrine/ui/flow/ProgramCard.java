@@ -1,0 +1,217 @@
+package dev.vitrine.ui.flow;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.projection.snapshot.OutsideClient;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
+import dev.vitrine.projection.snapshot.TopicUse;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.stage.ClientColours;
+import dev.vitrine.ui.stage.ClientIcon;
+import dev.vitrine.ui.theme.Ink;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/// The card of a program: its name, and a few lines about it.
+final class ProgramCard {
+    private static final double PADDING = 11;
+    private static final double LEADING = 3;
+    private static final int LINES_MAX = 3;
+
+    /// The clients that a tip lists.
+    private static final int LISTED_MAX = 8;
+
+    private final Sheet sheet;
+    private final Program program;
+    private final double width;
+    private final @Nullable GroupView group;
+    private final List<ClientView> clients;
+    private final List<Line> lines = new ArrayList<>();
+    private final List<String> facts = new ArrayList<>();
+
+    private record Line(String text, TextStyle style, Ink ink, double indent) {}
+
+    ProgramCard(Sheet sheet, Program program, double width) {
+        this.sheet = sheet;
+        this.program = program;
+        this.width = width;
+        group = sheet.snapshot().group(program.group());
+        clients =
+                program.clients().stream()
+                        .map(use -> use.in(sheet.snapshot()))
+                        .filter(Objects::nonNull)
+                        .toList();
+        Ink title = program.isHere() || isOwn() ? Ink.TEXT : Ink.MUTED;
+        add(program.title(), TextStyle.TITLE, title, ClientIcon.WIDTH);
+        Findings.OwnProgram own = isOwn() ? sheet.findings().own() : null;
+        if (own != null) {
+            add(own.command(), TextStyle.MONO, Ink.MUTED, 0);
+        }
+        addFacts();
+        if (own != null) {
+            add(own.trouble(), TextStyle.NAME, Ink.DANGER_TEXT, 0);
+        } else if (!program.isHere()) {
+            fact(say("not running"), Ink.MUTED);
+        }
+    }
+
+    private boolean isOwn() {
+        return program.kind() == Program.Kind.OWN;
+    }
+
+    private void addFacts() {
+        if (program.isStreams()) {
+            fact(say("Kafka Streams application"), Ink.TEXT);
+        }
+        if (!program.group().isEmpty() && !program.group().equals(program.title())) {
+            fact(say("group %s", program.group()), Ink.MUTED);
+        } else if (group != null && !group.members().isEmpty()) {
+            fact(say("a group of %s {consumer|consumers}", group.members().size()), Ink.MUTED);
+        }
+        List<Consumed> read =
+                clients.stream().map(ClientView::consumed).filter(Objects::nonNull).toList();
+        if (!read.isEmpty()) {
+            long count = read.stream().mapToLong(Consumed::consumed).sum();
+            fact(say("has read %s", grouped(count)), Ink.MUTED);
+        }
+        List<Produced> sent =
+                clients.stream().map(ClientView::produced).filter(Objects::nonNull).toList();
+        if (!sent.isEmpty()) {
+            fact(
+                    say(
+                            "%s sent, %s stored",
+                            grouped(sent.stream().mapToLong(Produced::sent).sum()),
+                            grouped(sent.stream().mapToLong(Produced::acknowledged).sum())),
+                    Ink.MUTED);
+        }
+        addOutsideFacts();
+        if (group != null && group.isLagKnown()) {
+            fact(say("lag %s", grouped(group.totalLag())), ClientColours.ink(group));
+        }
+    }
+
+    /// What the brokers have seen. Kafka Streams also writes and reads its own topics, so its
+    /// totals would confuse.
+    private void addOutsideFacts() {
+        List<OutsideClient> seen =
+                clients.stream().map(ClientView::outside).filter(Objects::nonNull).toList();
+        if (seen.stream().anyMatch(client -> !client.transactionalId().isEmpty())) {
+            fact(say("writes in transactions"), Ink.MUTED);
+        } else {
+            seen.stream()
+                    .map(OutsideClient::acks)
+                    .filter(acks -> !acks.isEmpty())
+                    .distinct()
+                    .forEach(acks -> fact("acks=" + acks, Ink.MUTED));
+        }
+        long read = seen.stream().mapToLong(OutsideClient::read).sum();
+        long written = seen.stream().mapToLong(OutsideClient::written).sum();
+        if (read > 0 && !program.isStreams()) {
+            fact(say("has fetched %s", grouped(read)), Ink.TEXT);
+        }
+        if (written > 0 && !program.isStreams()) {
+            fact(say("has written %s", grouped(written)), Ink.TEXT);
+        }
+    }
+
+    private void fact(String text, Ink ink) {
+        facts.add(text);
+        add(text, TextStyle.BODY, ink, 0);
+    }
+
+    private void add(String text, TextStyle style, Ink ink, double indent) {
+        if (!text.isEmpty()) {
+            sheet.lines(text, style, width - 2 * PADDING - indent, LINES_MAX)
+                    .forEach(line -> lines.add(new Line(line, style, ink, indent)));
+        }
+    }
+
+    Program program() {
+        return program;
+    }
+
+    /// The height that its lines need.
+    double height() {
+        return 2 * PADDING + lines.stream().mapToDouble(ProgramCard::height).sum();
+    }
+
+    private static double height(Line line) {
+        return line.style.height() + LEADING + (line.indent > 0 ? 2 : 0);
+    }
+
+    /// @param box at least as high as [#height]
+    void draw(Box box) {
+        sheet.card(box, isOwn() || sheet.isLit(program::has), program.isHere());
+        double x = box.x() + PADDING;
+        double y = box.y() + PADDING;
+        double iconY = y + height(new Line("", TextStyle.TITLE, Ink.TEXT, 1)) / 2;
+        ClientIcon.draw(sheet.drawing(), x, iconY, program.reads().isEmpty(), ink(), Sheet.CARD);
+        for (Line line : lines) {
+            double centreY = y + height(line) / 2;
+            sheet.drawing()
+                    .label(x + line.indent, centreY, line.text, line.style, line.ink, Sheet.CARD);
+            y += height(line);
+        }
+        sheet.drawing()
+                .add(
+                        new DrawnElement(
+                                "program-" + program.id(),
+                                DrawnElement.Role.CLIENT,
+                                program.title(),
+                                program.isHere() ? "RUNNING" : "GONE",
+                                tip(),
+                                box,
+                                program.subject()));
+    }
+
+    /// Says beside a straight arrow why Kafka Streams writes there, if the card has room.
+    void explain(Arrow arrow, Box box) {
+        if (!program.isStreams() || !arrow.writes() || arrow.topicY() < box.y() + height()) {
+            return;
+        }
+        String why =
+                switch (TopicKind.of(arrow.topic().name(), program.group())) {
+                    case REPARTITION -> say("regroups by key");
+                    case CHANGELOG -> say("saves its state");
+                    case PLAIN -> say("writes its results");
+                };
+        String text = sheet.drawing().fit(why, width - 2 * PADDING, TextStyle.BODY);
+        sheet.drawing()
+                .label(
+                        box.x() + PADDING,
+                        arrow.topicY(),
+                        text,
+                        TextStyle.BODY,
+                        Ink.TEXT,
+                        Sheet.CARD);
+    }
+
+    private Ink ink() {
+        if (group != null) {
+            return ClientColours.ink(group);
+        }
+        return clients.isEmpty() ? Ink.MUTED : ClientColours.ink(clients.getFirst());
+    }
+
+    private String tip() {
+        List<String> tip = new ArrayList<>(List.of(program.title()));
+        tip.addAll(facts);
+        program.reads().forEach(topic -> tip.add(say("reads %s", topic)));
+        program.writes().forEach(topic -> tip.add(say("writes to %s", topic)));
+        program.clients().stream()
+                .limit(LISTED_MAX)
+                .map(TopicUse::client)
+                .forEach(client -> tip.add(say("client %s", client)));
+        return String.join("\n", tip);
+    }
+}
