@@ -15,6 +15,7 @@
     <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
+    <kafka.version>4.4.0</kafka.version>
     <javafx.version>26.0.1</javafx.version>
     <jackson.version>2.20.1</jackson.version>
     <junit.version>6.1.3</junit.version>
@@ -43,7 +44,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <version>4.4.0</version>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <groupId>org.openjfx</groupId>
@@ -127,7 +128,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
-      <version>4.4.0</version>
+      <version>${kafka.version}</version>
       <scope>test</scope>
       <exclusions>
         <!-- 80 MB of native code. The tests keep their state in memory. -->
@@ -150,6 +151,7 @@
     <defaultGoal>
       org.apache.maven.plugins:maven-help-plugin:evaluate@greeting
       validate
+      org.apache.maven.plugins:maven-dependency-plugin:copy@kafka-tools
       org.apache.maven.plugins:maven-antrun-plugin:run@window
       org.apache.maven.plugins:maven-compiler-plugin:compile@window
       org.codehaus.mojo:exec-maven-plugin:exec@window
@@ -373,6 +375,104 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
         <executions>
+          <execution>
+            <!-- Apache Kafka's own tools, for vitrine kafka and the console. They have classes in packages of
+                 kafka-clients, so they are not on the module path: tools/ToolJars loads them. These are the jars
+                 that the nine tools use; all dependencies of kafka-tools would bring the server and Connect. -->
+            <id>kafka-tools</id>
+            <phase>generate-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/kafka-tools</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-tools</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-tools-api</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <!-- The tools check settings and read internal records with the server's classes. -->
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-server</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-server-common</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-storage</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-metadata</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-group-coordinator</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-group-coordinator-api</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-coordinator-common</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-transaction-coordinator</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-share-coordinator</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-raft</artifactId>
+                  <version>${kafka.version}</version>
+                </artifactItem>
+                <!-- The tools read their options with these two. -->
+                <artifactItem>
+                  <groupId>net.sf.jopt-simple</groupId>
+                  <artifactId>jopt-simple</artifactId>
+                  <version>5.0.4</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>net.sourceforge.argparse4j</groupId>
+                  <artifactId>argparse4j</artifactId>
+                  <version>0.7.0</version>
+                </artifactItem>
+                <!-- kafka-consumer-groups exports and imports offsets as CSV. -->
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.dataformat</groupId>
+                  <artifactId>jackson-dataformat-csv</artifactId>
+                  <version>${jackson.version}</version>
+                </artifactItem>
+                <!-- kafka-configs checks addresses with it. -->
+                <artifactItem>
+                  <groupId>commons-validator</groupId>
+                  <artifactId>commons-validator</artifactId>
+                  <version>1.10.1</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <id>formatter</id>
             <phase>${format.phase}</phase>

@@ -85,6 +85,8 @@ class Installer {
     private Path collectFiles() throws IOException {
         Path app = Files.createDirectories(work.resolve("app"));
         copy(packaged.resolve("scenarios"), app.resolve("scenarios"));
+        Path lib = Files.createDirectory(app.resolve("lib"));
+        copy(packaged.resolve("lib/kafka-tools"), lib.resolve("kafka-tools"));
         copy(packaged.resolve("LICENSE"), app.resolve("LICENSE"));
         copy(dist.resolve("vitrine.options"), app.resolve("vitrine.options"));
         AppIcon icon = new AppIcon(dist.resolve("vitrine.png"));

@@ -25,6 +25,10 @@
       <includes><include>vitrine.options</include></includes>
     </fileSet>
     <fileSet>
+      <directory>${project.build.directory}/kafka-tools</directory>
+      <outputDirectory>lib/kafka-tools</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>scenarios</directory>
       <outputDirectory>scenarios</outputDirectory>
     </fileSet>

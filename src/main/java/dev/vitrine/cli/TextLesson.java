@@ -9,6 +9,7 @@ import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.player.Audience;
+import dev.vitrine.tools.CommandOutput;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,17 @@ final class TextLesson implements Audience {
     @Override
     public void onAction(String words) {
         wrap(INDENT + "· ", words);
+    }
+
+    @Override
+    public void onOutput(CommandOutput output) {
+        String lead = INDENT + "  ";
+        output.input().forEach(line -> out.println(lead + ">" + line));
+        if (output.dropped() > 0) {
+            out.println(lead + "(" + output.dropped() + " earlier lines are left out)");
+        }
+        output.lines().forEach(line -> out.println(lead + line));
+        out.flush();
     }
 
     @Override

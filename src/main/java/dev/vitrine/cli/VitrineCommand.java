@@ -51,6 +51,7 @@ import java.util.concurrent.Callable;
             Handout.class,
             Answers.class,
             Serve.class,
+            Kafka.class,
             Export.class,
             Simulate.class
         },
@@ -123,6 +124,9 @@ public final class VitrineCommand implements Callable<Integer> {
         if (unreadable.isPresent()) {
             err.println(unreadable.get());
             return ExitCodes.REJECTED;
+        }
+        if (Kafka.namesTool(args)) {
+            return Kafka.runTool(err, args);
         }
         return new CommandLine(new VitrineCommand())
                 .setOut(out)

@@ -6,6 +6,8 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.fault.TimeCommand;
+import dev.vitrine.tools.LessonOptions;
+import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.LessonProducer;
@@ -49,7 +51,7 @@ public sealed interface Action {
     /// Whether the action has no effect while time is paused. The brokers of a fault must be known.
     default boolean needsRunningTime() {
         return switch (this) {
-            case Administrative _, AddBroker _ -> true;
+            case Administrative _, AddBroker _, Command _ -> true;
             case Break(FaultTemplate fault) -> fault.fault() instanceof Fault.Stop;
             case Unawaited _,
                     StartProducer _,
@@ -311,6 +313,22 @@ public sealed interface Action {
                     + " of "
                     + owner.text()
                     + (value == null ? " back to its default" : " to " + value);
+        }
+    }
+
+    /// Runs one of Kafka's tools on the cluster. No command exists that [LessonOptions] rejects.
+    ///
+    /// @param input the lines that the tool reads
+    /// @param mayFail whether an exit code other than 0 is no failure of the action
+    record Command(ToolCommand command, List<String> input, boolean mayFail) implements Action {
+        public Command {
+            LessonOptions.check(command);
+            input = List.copyOf(input);
+        }
+
+        @Override
+        public String text() {
+            return "run " + command.text();
         }
     }
 

@@ -95,6 +95,7 @@ final class ActionEffects {
                     Action.DeleteKey _,
                     Action.OfProgram _,
                     Action.AddBroker _,
+                    Action.Command _,
                     Action.Time _ ->
                     Effect.INVISIBLE;
         };

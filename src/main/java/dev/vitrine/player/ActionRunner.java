@@ -84,7 +84,18 @@ final class ActionRunner {
         if (!hasEffect(action)) {
             audience.onAction(action.text());
         }
-        perform(action, audience);
+        try {
+            perform(action, audience);
+        } catch (LessonFailedException e) {
+            showOutputs(audience);
+            throw e;
+        }
+        showOutputs(audience);
+    }
+
+    /// Shows what commands have printed, whoever ran them.
+    void showOutputs(Audience audience) throws InterruptedException {
+        executor.commands().takeOutputs().forEach(audience::onOutput);
     }
 
     private boolean hasEffect(Action action) {

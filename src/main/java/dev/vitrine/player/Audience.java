@@ -13,6 +13,7 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.tools.CommandOutput;
 
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,9 @@ public interface Audience {
 
     /// An action is about to start.
     default void onAction(String words) {}
+
+    /// A command of the step has ended, also if it has failed.
+    default void onOutput(CommandOutput output) {}
 
     /// The lesson waits for this.
     default void onWait(String words) {}

@@ -13,6 +13,7 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.tools.CommandOutput;
 
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,11 @@ public abstract class ForwardingAudience implements Audience {
     @Override
     public void onAction(String words) {
         next().onAction(words);
+    }
+
+    @Override
+    public void onOutput(CommandOutput output) {
+        next().onOutput(output);
     }
 
     @Override

@@ -62,6 +62,7 @@ final class ScriptedState {
             case Action.AddBroker() -> nodes++;
             case Action.Administrative _,
                     Action.Unawaited _,
+                    Action.Command _,
                     Action.Send _,
                     Action.DeleteKey _,
                     Action.OfProgram _,

@@ -115,6 +115,7 @@ final class StepActions {
     void run(Step step, Audience audience) throws InterruptedException {
         List<Action> left =
                 step.guidance().isStudentsTurn() ? takeTurn(step, audience) : step.actions();
+        runner.showOutputs(audience);
         repairBefore(left, audience);
         for (Action action : left) {
             for (Action each : resolve(action, audience)) {

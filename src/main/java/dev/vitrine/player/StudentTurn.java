@@ -218,6 +218,7 @@ final class StudentTurn {
                     Action.DeleteKey _,
                     Action.OfProgram _,
                     Action.AddBroker _,
+                    Action.Command _,
                     Action.Time _ ->
                     Optional.empty();
         };

@@ -7,6 +7,7 @@ import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Role;
+import dev.vitrine.live.RunningClusters;
 import dev.vitrine.recording.Recorder;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.ClusterLogs;
@@ -26,6 +27,7 @@ public final class LiveRun implements Run, AutoCloseable {
     private final Workload workload;
     private final ActionExecutor executor;
     private final TimingPreset timings;
+    private final RunningClusters.Entry announced;
     private final RunData present = new LiveData(this);
 
     /// Whether the data of the cluster is kept after its end.
@@ -36,6 +38,7 @@ public final class LiveRun implements Run, AutoCloseable {
         this.workload = new Workload(cluster::bootstrap, cluster.clientClock(), cluster.hub());
         this.executor = new ActionExecutor(cluster, workload, timings);
         this.timings = timings;
+        this.announced = RunningClusters.ofUser().add(cluster.bootstrap());
         this.isStored = isStored;
     }
 
@@ -100,6 +103,8 @@ public final class LiveRun implements Run, AutoCloseable {
     /// kept.
     @Override
     public void close() {
+        announced.close();
+        executor.commands().close();
         if (isStored) {
             // The last records and commits need brokers that answer.
             cluster.clock().setSlowdown(1);

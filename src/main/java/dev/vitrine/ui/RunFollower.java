@@ -26,6 +26,7 @@ record RunFollower(
         Session running = current.session();
         busy.setVisible(running != null && running.cluster().isLagging());
         tabs.drawer().view().frame(frameMs);
+        tabs.console().frame(frameMs);
         lesson.frame(frameMs);
     }
 

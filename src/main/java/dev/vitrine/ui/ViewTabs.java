@@ -1,9 +1,11 @@
 package dev.vitrine.ui;
 
 import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.console.ConsolePane;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.model.WindowModel;
@@ -11,6 +13,7 @@ import dev.vitrine.ui.panel.CollapsiblePane;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunView;
+import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.view.View;
 import dev.vitrine.ui.view.charts.ChartsView;
 import dev.vitrine.ui.view.checks.ChecksView;
@@ -28,6 +31,7 @@ import javafx.geometry.Side;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The tabs below the stage: creates the views of a run, and opens them. On the JavaFX thread.
 final class ViewTabs {
@@ -37,6 +41,7 @@ final class ViewTabs {
     private final WhyView why = new WhyView();
     private final ChecksView checks = new ChecksView();
     private final LogsView logs;
+    private final ConsolePane console;
     private final Drawer drawer;
     private final CollapsiblePane fold;
 
@@ -48,6 +53,16 @@ final class ViewTabs {
         List<View> views = new ArrayList<>(createPictures(logs));
         views.addAll(List.of(checks, why));
         drawer = new Drawer(run.model(), views);
+        console =
+                new ConsolePane(
+                        () -> Optional.ofNullable(current.session()).map(Session::run),
+                        then -> current.whenReady(now -> then.accept(now.run())),
+                        run::now);
+        drawer.addTab(
+                ConsolePane.ID,
+                () -> say("Console"),
+                () -> say("Kafka's own commands, on this cluster"),
+                console);
         drawer.setOnWhy(line -> {
             why.ask(line);
             open(why.id());
@@ -95,6 +110,10 @@ final class ViewTabs {
                 .findFirst()
                 .map(id -> new Subject.OfPartition(id.topic(), id.partition()))
                 .ifPresent(model.selectionProperty()::set);
+    }
+
+    ConsolePane console() {
+        return console;
     }
 
     Drawer drawer() {

@@ -18,6 +18,7 @@ import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.course.Challenges;
 import dev.vitrine.ui.course.FirstRun;
 import dev.vitrine.ui.course.LessonFocus;
@@ -228,6 +229,9 @@ public final class VitrineWindow implements AutoCloseable {
 
     private void connectParts() {
         view.setListener(follower);
+        StageLight light = new StageLight(view.stage(), regions.stagePlace());
+        tabs.console().setOnPoint(light::show);
+        lesson.references().pointedProperty().subscribe(light::show);
         view.stage().setOnAction(brokers::act);
         StageClicks clicks = new StageClicks(view.stage(), bar, panels, tabs);
         view.layout().setOnPress(clicks::press);
@@ -371,6 +375,7 @@ public final class VitrineWindow implements AutoCloseable {
         lecture.close();
         view.stop();
         films.close();
+        tabs.console().close();
         popovers.hide();
         preferences.save();
         lessons.close();

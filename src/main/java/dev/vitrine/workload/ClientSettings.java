@@ -4,7 +4,6 @@ import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.ConfigException;
@@ -33,6 +32,25 @@ final class ClientSettings {
     /// A broker's number or address.
     private static final Pattern BOOTSTRAP =
             Pattern.compile("broker \\d{1,3}|127\\.0\\.0\\.1:\\d{1,5}");
+
+    /// Settings that can name a class, a file or a server of a login.
+    private static final Pattern OF_SECURITY =
+            Pattern.compile("(sasl|ssl)\\..*|(config|security)\\.providers");
+
+    /// The settings that are lists of classes.
+    private static final List<String> CLASS_LISTS =
+            List.of(
+                    ProducerConfig.INTERCEPTOR_CLASSES_CONFIG,
+                    CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG,
+                    ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG);
+
+    /// The classes of kafka-clients that a setting can name. None of them uses a file or a socket.
+    private static final Pattern OWN_CLASSES =
+            Pattern.compile(
+                    "org\\.apache\\.kafka\\.(clients\\.producer\\.RoundRobinPartitioner"
+                        + "|clients\\.consumer\\.(Range|RoundRobin|Sticky|CooperativeSticky)Assignor"
+                        + "|common\\.serialization\\.(String|ByteArray)(Serializer|Deserializer)"
+                        + "|common\\.metrics\\.JmxReporter)");
 
     private static final Map<String, ConfigKey> PRODUCER_KEYS =
             ProducerConfig.configDef().configKeys();
@@ -151,43 +169,41 @@ final class ClientSettings {
     ///
     /// @throws WorkloadException with one sentence when it rejects them
     static void checkTogether(ProducerPlan plan) {
-        ProducerPlan checked = plan;
-        for (String name : namingClasses(PRODUCER_KEYS, plan.settings())) {
-            checked = checked.with(name, "");
-        }
-        ofProducer(checked, NO_BROKER);
+        ofProducer(plan, NO_BROKER);
     }
 
     /// The same for a consumer.
     static void checkTogether(ConsumerPlan plan) {
-        ConsumerPlan checked = plan;
-        for (String name : namingClasses(CONSUMER_KEYS, plan.settings())) {
-            checked = checked.with(name, "");
+        ofConsumer(plan, NO_BROKER);
+    }
+
+    /// A lesson comes from anybody. Its clients must not load other classes than [#OWN_CLASSES],
+    /// read a file or ask another server.
+    private static void checkHarmless(ConfigKey key, String value) {
+        if (OF_SECURITY.matcher(key.name).matches()) {
+            throw new WorkloadException(
+                    key.name + " cannot be set: Vitrine's clients use no TLS, SASL or providers");
         }
-        ofConsumer(checked, NO_BROKER);
-    }
-
-    private static List<String> namingClasses(
-            Map<String, ConfigKey> known, Map<String, String> settings) {
-        return known.values().stream()
-                .filter(key -> namesClass(key) && settings.containsKey(key.name))
-                .map(key -> key.name)
-                .toList();
-    }
-
-    /// Checking such a setting would load the class. Reading a lesson must not do that.
-    private static boolean namesClass(ConfigKey key) {
-        return key.type == ConfigDef.Type.CLASS
-                || key.name.equals(AbstractConfig.CONFIG_PROVIDERS_CONFIG);
+        if (key.type == ConfigDef.Type.CLASS || CLASS_LISTS.contains(key.name)) {
+            for (String name : value.split(",")) {
+                if (!name.isBlank() && !OWN_CLASSES.matcher(name.strip()).matches()) {
+                    throw new WorkloadException(
+                            key.name
+                                    + " can name only Kafka's own partitioners, assignors and"
+                                    + " serializers, not \""
+                                    + name.strip()
+                                    + "\"");
+                }
+            }
+        }
     }
 
     private static void checkValue(ConfigKey key, String value) {
+        checkHarmless(key, value);
         try {
-            if (!namesClass(key)) {
-                Object parsed = ConfigDef.parseType(key.name, value, key.type);
-                if (key.validator != null) {
-                    key.validator.ensureValid(key.name, parsed);
-                }
+            Object parsed = ConfigDef.parseType(key.name, value, key.type);
+            if (key.validator != null) {
+                key.validator.ensureValid(key.name, parsed);
             }
         } catch (ConfigException e) {
             throw new WorkloadException(String.valueOf(e.getMessage()), e);

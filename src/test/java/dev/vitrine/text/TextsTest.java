@@ -91,7 +91,7 @@ final class TextsTest {
         }
         FxmlTexts.read().translatable().forEach(texts::putIfAbsent);
 
-        for (String name : List.of("event", "fault", "projection")) {
+        for (String name : List.of("event", "fault", "projection", "tools")) {
             add(texts, SourceTexts.templatesIn(CODE.resolve(name)));
         }
         for (Limits.Limit limit : Limits.all()) {

@@ -124,12 +124,39 @@ final class ClientPlansTest {
                 "session.timeout.ms");
     }
 
-    @Test
-    void aClassThatASettingNamesIsNotLoadedBeforeTheClientStarts() {
-        ProducerPlan plan = producer.with("partitioner.class", "no.such.Partitioner");
-        plan.checkSettings();
+    private static boolean isProbeLoaded;
 
-        assertRejected(() -> ClientSettings.ofProducer(plan, NO_BROKER), "no.such.Partitioner");
+    /// A class that only says that it was loaded.
+    static final class Probe {
+        static {
+            isProbeLoaded = true;
+        }
+    }
+
+    @Test
+    void noSettingLoadsAnotherClassThanKafkasOwn() {
+        String probe = ClientPlansTest.class.getName() + "$Probe";
+        for (String setting :
+                List.of(
+                        "partitioner.class",
+                        "value.serializer",
+                        "interceptor.classes",
+                        "metric.reporters",
+                        "config.providers",
+                        "security.providers",
+                        "sasl.jaas.config",
+                        "sasl.login.class",
+                        "sasl.oauthbearer.token.endpoint.url",
+                        "ssl.keystore.location")) {
+            assertRejected(() -> producer.with(setting, probe), setting);
+        }
+        String strategy = "partition.assignment.strategy";
+        String own = "org.apache.kafka.clients.consumer.RangeAssignor";
+        assertRejected(() -> consumer.with(strategy, own + ", " + probe), probe);
+        assertRejected(() -> consumer.with("key.deserializer", probe), probe);
+        assertThat(isProbeLoaded).isFalse();
+
+        consumer.with(strategy, own).checkSettings();
     }
 
     @Test

@@ -265,6 +265,7 @@ public final class ChallengeSettings {
                     Action.OfProgram _,
                     Action.Transact _,
                     Action.AddBroker _,
+                    Action.Command _,
                     Action.Break _ ->
                     false;
         };

@@ -84,6 +84,9 @@ public final class ActionReader {
             case "startProducer" -> producer(SchemaFields.of(source, ActionSchema.PRODUCER, json));
             case "startConsumer" -> consumer(SchemaFields.of(source, ActionSchema.CONSUMER, json));
             case "addBroker" -> symbols.addBroker();
+            case "command" ->
+                    CommandReader.read(
+                            SchemaFields.of(source, ActionSchema.COMMAND, json), symbols);
             default -> {}
         }
     }
@@ -318,6 +321,7 @@ public final class ActionReader {
             case "reassign" -> reassign(fields.part(kind));
             case "elect" -> elect(fields.part(kind));
             case "setOffsets" -> offsets(fields.part(kind));
+            case "command" -> CommandReader.read(fields.part(kind), symbols);
             case "time" -> time(fields.string(kind));
             case "fault" ->
                     new Action.Break(FaultTemplate.read(source, fields.string(kind), symbols));

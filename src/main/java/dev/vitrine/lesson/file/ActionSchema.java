@@ -32,6 +32,7 @@ public final class ActionSchema {
     static final int BROKERS_MAX = 9;
     static final int PARTITIONS_MAX = 200;
     private static final int LINES_MAX = 200;
+    private static final int INPUT_LINES_MAX = 100;
 
     private static final Kind PARTITION =
             new Whole(0, PARTITIONS_MAX - 1).orElse(LessonProducer.AS_PLANNED);
@@ -208,6 +209,24 @@ public final class ActionSchema {
                     required("producer", new Text(), "The producer that sends the tombstone."),
                     required("key", new Text(), "The key to delete."));
 
+    static final ObjectSchema COMMAND =
+            object(
+                    "command",
+                    "a command",
+                    required(
+                            "run",
+                            new Text(),
+                            "One of Kafka's tools with its options, without --bootstrap-server:"
+                                    + " kafka-topics --describe --topic orders."),
+                    field(
+                            "input",
+                            new Items(new Text(), 1, INPUT_LINES_MAX),
+                            "The lines that kafka-console-producer reads."),
+                    field(
+                            "mayFail",
+                            new Bool(),
+                            "The lesson goes on if the tool ends with an error."));
+
     static final ObjectSchema CONFIGURE =
             choice(
                     "configure",
@@ -348,6 +367,11 @@ public final class ActionSchema {
                             new Part(OFFSETS),
                             "Changes where a consumer group continues to read: to the beginning, to"
                                     + " the end or at an offset. Stop its consumers first."),
+                    field(
+                            "command",
+                            new Part(COMMAND),
+                            "Runs one of Kafka's tools on the lesson's cluster, and shows its"
+                                    + " output."),
                     field(
                             "fault",
                             new Expressed("a fault or a repair", "hold FETCH 2->leader(orders-0)"),

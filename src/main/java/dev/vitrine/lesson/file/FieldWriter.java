@@ -72,4 +72,8 @@ record FieldWriter(ObjectSchema schema, ObjectNode node) {
     String text() {
         return node.toPrettyString() + "\n";
     }
+
+    String line() {
+        return node.toString();
+    }
 }

@@ -377,6 +377,7 @@ final class LessonLinter {
                                     Action.OfProgram _,
                                     Action.Transact _,
                                     Action.AddBroker _,
+                                    Action.Command _,
                                     Action.Break _,
                                     Action.Time _ ->
                                     Stream.empty();

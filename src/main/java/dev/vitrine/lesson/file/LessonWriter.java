@@ -243,6 +243,13 @@ public final class LessonWriter {
 
     // ---- actions -------------------------------------------------------------------------------
 
+    /// An action as one line of JSON, as `serve` reads it.
+    public static String line(Action action) {
+        FieldWriter json = new FieldWriter(ActionSchema.ACTION);
+        write(json, action);
+        return json.line();
+    }
+
     private static void write(FieldWriter json, Action action) {
         switch (action) {
             case Action.Unawaited(Action.Administrative request) -> {
@@ -294,6 +301,12 @@ public final class LessonWriter {
             }
             case Action.Transact(String producer, TransactionCall call) ->
                     json.put(call.method(), producer);
+            case Action.Command(var command, var input, boolean mayFail) -> {
+                FieldWriter run = json.part("command");
+                run.put("run", command.text());
+                run.put("input", input);
+                run.put("mayFail", mayFail);
+            }
             case Action.Configure configure -> write(json.part("configure"), configure);
             case Action.Break(FaultTemplate fault) -> json.put("fault", fault.toString());
             case Action.Time(var command) ->

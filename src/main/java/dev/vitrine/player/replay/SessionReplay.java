@@ -190,6 +190,7 @@ public final class SessionReplay {
                     Action.Transact _,
                     Action.OfProgram _,
                     Action.AddBroker _,
+                    Action.Command _,
                     Action.Reassign _,
                     Action.Elect _,
                     Action.SetOffsets _,

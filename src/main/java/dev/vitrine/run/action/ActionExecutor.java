@@ -55,6 +55,7 @@ public final class ActionExecutor {
     private final Cluster cluster;
     private final Workload workload;
     private final TimingPreset timings;
+    private final CommandRunner commands;
     private final ActionLog actionLog = new ActionLog();
     private final Semaphore unawaited = new Semaphore(UNAWAITED_MAX);
 
@@ -72,6 +73,7 @@ public final class ActionExecutor {
         this.cluster = cluster;
         this.workload = workload;
         this.timings = timings;
+        this.commands = new CommandRunner(cluster, CommandRunner.RUN_MAX);
     }
 
     /// Limits what users can do from now on. Steps of a lesson can do everything.
@@ -85,6 +87,11 @@ public final class ActionExecutor {
     /// Says who runs the actions on the student's program. Until then they are rejected.
     public void setProgram(Consumer<Action.OfProgram> program) {
         this.program = program;
+    }
+
+    /// Runs the actions that are commands of Kafka.
+    public CommandRunner commands() {
+        return commands;
     }
 
     /// All actions so far.
@@ -182,6 +189,9 @@ public final class ActionExecutor {
             case Action.Unawaited(Action.Administrative request) -> {
                 return startUnawaited(request);
             }
+            case Action.Command command -> {
+                return commands.begin(command);
+            }
             case Action.AddBroker() -> cluster.addBroker();
             case Action.Administrative request -> sendAndWait(request);
             case Action.StartProducer(var plan) ->
@@ -208,6 +218,10 @@ public final class ActionExecutor {
     private String firstAddress(Map<String, String> settings) {
         String named = settings.getOrDefault(BOOTSTRAP, "");
         if (!named.startsWith(BROKER)) {
+            if (!named.isEmpty() && !List.of(cluster.bootstrap().split(",")).contains(named)) {
+                throw new ClusterException(
+                        named + " is not the address of a broker of this cluster");
+            }
             return named;
         }
         int broker = Integer.parseInt(named.substring(BROKER.length()));

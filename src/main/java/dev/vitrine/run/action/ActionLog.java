@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// All actions on a cluster, by the steps of a lesson and by the user, with the cluster's time. A
 /// run can be repeated from it up to any moment: a `SessionReplay` repeats free play, a
@@ -16,6 +17,8 @@ public final class ActionLog {
     /// The most entries of a run. Later actions are not logged, and [#fullAtMs] is the time of the
     /// first of them.
     public static final int ENTRIES_MAX = 10_000;
+
+    private static final int NEWEST_MAX = 200;
 
     public sealed interface Entry {
         long atMs();
@@ -41,13 +44,23 @@ public final class ActionLog {
 
     private final List<Entry> entries = new ArrayList<>();
     private long fullAtMs = Long.MAX_VALUE;
+    private volatile List<Done> newest = List.of();
 
     public synchronized void add(Entry entry) {
+        if (entry instanceof Done done) {
+            Stream<Done> kept = newest.stream().skip(newest.size() < NEWEST_MAX ? 0 : 1);
+            newest = Stream.concat(kept, Stream.of(done)).toList();
+        }
         if (entries.size() < ENTRIES_MAX) {
             entries.add(entry);
         } else {
             fullAtMs = Math.min(fullAtMs, entry.atMs());
         }
+    }
+
+    /// The newest actions, at most [#NEWEST_MAX]. It does not wait for an action that is running.
+    public List<Done> newest() {
+        return newest;
     }
 
     /// The time of the first action that was not logged; [Long#MAX_VALUE] if all were.

@@ -18,6 +18,7 @@ import dev.vitrine.player.Audience;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Check;
@@ -247,7 +248,12 @@ public final class LessonPlay implements Audience {
         verdictToCome = null;
         pacing.followNextRecord();
         show(() -> {
+            List<CommandOutput> before = lessonModel.references().outputsProperty().get();
             lessonModel.enterStep("", shown);
+            if (asks && step.actions().isEmpty()) {
+                // The question may be about the output of the step before.
+                before.forEach(lessonModel.references()::add);
+            }
             lessonModel.stepProperty().set(place);
             lessonModel.notesProperty().set(step.guidance().notes());
             learn(step.guidance().introduces());
@@ -273,6 +279,11 @@ public final class LessonPlay implements Audience {
     @Override
     public void onAction(String text) {
         show(() -> lessonModel.waitsForProperty().set(""));
+    }
+
+    @Override
+    public void onOutput(CommandOutput output) {
+        show(() -> lessonModel.references().add(output));
     }
 
     @Override

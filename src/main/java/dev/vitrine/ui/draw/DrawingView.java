@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Shows a drawing in the window.
 ///
@@ -85,6 +86,7 @@ public final class DrawingView extends Region {
     private Drawing drawing = Drawing.EMPTY;
     private RecordHighlight highlight = RecordHighlight.NONE;
     private List<Subject> pointedOut = List.of();
+    private UnaryOperator<Drawing> overlay = UnaryOperator.identity();
     private Consumer<Subject> onPick = subject -> {};
     private @Nullable String focusedElement;
     private @Nullable DrawnElement hovered;
@@ -192,6 +194,12 @@ public final class DrawingView extends Region {
         redraw();
     }
 
+    /// @param overlay adds shapes to each drawing of the source
+    public void setOverlay(UnaryOperator<Drawing> overlay) {
+        this.overlay = overlay;
+        redraw();
+    }
+
     /// What a lesson points at.
     public void pointOut(List<Subject> things) {
         pointedOut = List.copyOf(things);
@@ -254,7 +262,7 @@ public final class DrawingView extends Region {
         }
         isOutdated = false;
         Drawing before = drawing;
-        drawing = source.draw(moment(width, height), measure);
+        drawing = overlay.apply(source.draw(moment(width, height), measure));
         scrollY = Math.clamp(scrollY, 0, Math.max(0, drawing.height() - height));
         canvas.show(before, drawing, look(width, height));
         if (getAccessibleText() == null || focusedElement == null) {

@@ -112,11 +112,13 @@ public final class HandoutPage {
             turn(step);
             html.close("div");
             html.open("details").text("summary", say("The answer"));
+            html.text("pre", step.commands());
             answer(step);
             html.close("details");
         } else {
             html.text("p", step.narration());
             turn(step);
+            html.text("pre", step.commands());
             html.text("p", step.explanation());
             figure(step.after());
         }

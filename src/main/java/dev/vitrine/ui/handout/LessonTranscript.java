@@ -12,6 +12,7 @@ import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.ui.handout.PlayedStep.Asked;
 
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class LessonTranscript implements Audience {
     private Asked question = Asked.NOTHING;
     private String turn = "";
     private String explanation = "";
+    private final List<String> commands = new ArrayList<>();
 
     /// Draws the lesson's stage as SVG. Called on the player's thread.
     public interface Stage {
@@ -92,6 +94,7 @@ public final class LessonTranscript implements Audience {
         before = null;
         question = Asked.NOTHING;
         turn = "";
+        commands.clear();
         explanation = "";
         stage.begin(number, step);
     }
@@ -147,6 +150,13 @@ public final class LessonTranscript implements Audience {
     }
 
     @Override
+    public void onOutput(CommandOutput output) {
+        commands.add("$ " + output.command().text());
+        output.input().forEach(line -> commands.add(">" + line));
+        commands.addAll(output.lines());
+    }
+
+    @Override
     public void onExplanation(String words) {
         explanation = words;
     }
@@ -162,6 +172,7 @@ public final class LessonTranscript implements Audience {
                         before,
                         question,
                         turn,
+                        String.join("\n", commands),
                         explanation,
                         after,
                         step.variation()));

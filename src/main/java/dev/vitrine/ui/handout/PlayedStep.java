@@ -10,6 +10,7 @@ import java.util.List;
 /// @param narration may be empty, like all texts
 /// @param before the stage when the question is asked; null for no picture
 /// @param turn what the student does
+/// @param commands the lines of the step's commands and their output
 /// @param after the stage at the end of the step; null for no picture
 /// @param variation what the student can try
 record PlayedStep(
@@ -18,6 +19,7 @@ record PlayedStep(
         @Nullable Figure before,
         Asked question,
         String turn,
+        String commands,
         String explanation,
         @Nullable Figure after,
         String variation) {

@@ -5,6 +5,8 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
 import dev.vitrine.player.Turn;
+import dev.vitrine.tools.CommandOutput;
+import dev.vitrine.ui.console.StepOutput;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.model.LessonModel;
@@ -99,6 +101,7 @@ final class LessonStrip extends Strip {
                         model.turnProperty(),
                         model.missingProperty(),
                         model.causeProperty(),
+                        model.references().outputsProperty(),
                         model.welcomeProperty())) {
             each.addListener(changed -> arrange());
         }
@@ -148,6 +151,7 @@ final class LessonStrip extends Strip {
         now.add(model.welcomeProperty().get());
         now.add(model.causeProperty().get());
         now.add(asked);
+        now.add(model.references().outputsProperty().get());
         now.add(turn == null ? null : turn.text());
         now.add(asked == null || asked.choices().isEmpty() ? null : model.selectedProperty().get());
         if (now.equals(shown)) {
@@ -200,6 +204,7 @@ final class LessonStrip extends Strip {
         String missing = model.missingProperty().get();
         if (!missing.isEmpty()) {
             parts.add(line(missing, LessonStyles.SENTENCE, "missing"));
+            addOutput(parts);
             return parts;
         }
         String explanation = model.explanationProperty().get();
@@ -212,6 +217,7 @@ final class LessonStrip extends Strip {
         }
         if (!explanation.isEmpty()) {
             parts.add(glossary.text(explanation, LessonStyles.SENTENCE, "sentence", linked));
+            addOutput(parts);
             return parts;
         }
         if (!model.narrationProperty().get().isEmpty()
@@ -219,12 +225,20 @@ final class LessonStrip extends Strip {
             String narration = model.narrationProperty().get();
             parts.add(glossary.text(narration, LessonStyles.SENTENCE, "sentence", linked));
         }
+        addOutput(parts);
         if (turn != null) {
             parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
         } else if (asked != null && asked.waits()) {
             parts.add(glossary.text(asked.text(), LessonStyles.QUESTION, "question-text", linked));
         }
         return parts;
+    }
+
+    private void addOutput(List<Node> parts) {
+        List<CommandOutput> outputs = model.references().outputsProperty().get();
+        if (!outputs.isEmpty()) {
+            parts.add(StepOutput.of(outputs, model.references().pointedProperty()::set));
+        }
     }
 
     /// What follows the texts: how to do the turn, the answers, or what the lesson waits for.

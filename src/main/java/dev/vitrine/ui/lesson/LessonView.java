@@ -5,6 +5,7 @@ import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -189,6 +190,14 @@ public final class LessonView extends BorderPane {
         checks.visibleProperty()
                 .bind(Bindings.and(header.checksProperty(), Bindings.not(model.lectureProperty())));
         StackPane middle = new StackPane(pictures, cause, checks);
+        StageLight light = new StageLight(stage, middle);
+        model.references()
+                .pointedProperty()
+                .subscribe(value -> {
+                    light.show(value);
+                    // Both sentences have the same place.
+                    cause.setOpacity(value == null ? 1 : 0);
+                });
         StackPane.setAlignment(checks, Pos.TOP_RIGHT);
         StackPane.setMargin(checks, new Insets(14));
         middle.getStyleClass().add("v-stage");

@@ -2,6 +2,7 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.workload.ConsumerPlan;
@@ -10,6 +11,7 @@ import dev.vitrine.workload.ProducerPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The values of the forms that add something, with defaults and checks. A check returns an error
@@ -47,6 +49,12 @@ public final class Forms {
             Map<String, String> settings) {
         public Topic(String name, int partitions, int replicas, int minInSync) {
             this(name, partitions, replicas, minInSync, Map.of());
+        }
+
+        public TopicPlan plan() {
+            Map<String, String> all = new TreeMap<>(settings);
+            all.put("min.insync.replicas", Integer.toString(minInSync));
+            return new TopicPlan(name, partitions, replicas, List.of(), all);
         }
 
         public static Topic suggested(Snapshot snapshot) {

@@ -1,6 +1,8 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.tools.CommandOutput;
+import dev.vitrine.tools.OutputValue;
 import dev.vitrine.ui.theme.Ink;
 
 import javafx.beans.property.ObjectProperty;
@@ -10,14 +12,34 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/// What the texts of a step refer to. It connects the strip of text with the stage.
+/// What the texts and the commands of a step refer to. It connects the strip of text with the
+/// stage.
 public final class ReferenceModel {
     private final ObjectProperty<List<Reference>> all =
             new SimpleObjectProperty<>(this, "all", List.of());
     private final ObjectProperty<Map<Reference, Ink>> inks =
             new SimpleObjectProperty<>(this, "inks", Map.of());
     private final ObjectProperty<@Nullable Reference> lit = new SimpleObjectProperty<>(this, "lit");
+    private final ObjectProperty<List<CommandOutput>> outputs =
+            new SimpleObjectProperty<>(this, "outputs", List.of());
+    private final ObjectProperty<@Nullable OutputValue> pointed =
+            new SimpleObjectProperty<>(this, "pointed");
+
+    /// The commands that the step shows.
+    public ObjectProperty<List<CommandOutput>> outputsProperty() {
+        return outputs;
+    }
+
+    public void add(CommandOutput output) {
+        outputs.set(Stream.concat(outputs.get().stream(), Stream.of(output)).toList());
+    }
+
+    /// The value in their output that the student points at; null for none.
+    public ObjectProperty<@Nullable OutputValue> pointedProperty() {
+        return pointed;
+    }
 
     /// Those of all texts of the step.
     public ObjectProperty<List<Reference>> allProperty() {
@@ -41,6 +63,8 @@ public final class ReferenceModel {
 
     void clear() {
         lit.set(null);
+        pointed.set(null);
+        outputs.set(List.of());
         all.set(List.of());
     }
 }

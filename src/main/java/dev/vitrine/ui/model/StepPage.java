@@ -39,6 +39,7 @@ public final class StepPage {
         values =
                 List.of(
                         keep(model.references().inksProperty()),
+                        keep(model.references().outputsProperty()),
                         keep(model.narrationProperty()),
                         keep(model.explanationProperty()),
                         keep(model.waitsForProperty()),

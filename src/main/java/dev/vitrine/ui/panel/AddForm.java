@@ -2,14 +2,20 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Action;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.console.CommandPage;
 import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.animation.PauseTransition;
 import javafx.beans.DefaultProperty;
+import javafx.event.ActionEvent;
 import javafx.fxml.FXML;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -102,6 +108,44 @@ public class AddForm extends VBox {
         });
         foot.getChildren().addAll(0, List.of(turn, PanelParts.gap()));
         return settings;
+    }
+
+    /// Adds a link that shows the form's actions as commands, in place of its fields. Call it last.
+    ///
+    /// @param actions what the buttons would do with the entered values
+    final void offerCommand(Supplier<List<Action>> actions, Supplier<Snapshot> cluster) {
+        Node fields = getChildren().get(1);
+        CommandPage page = new CommandPage();
+        page.setId(getId() + "-command");
+        PanelParts.show(page, false);
+        StackPane pages = new StackPane();
+        pages.setAlignment(Pos.TOP_LEFT);
+        getChildren().set(1, pages);
+        pages.getChildren().addAll(fields, page);
+        Hyperlink turn = new Hyperlink(say("Command"));
+        turn.setId(getId() + "-show-command");
+        turn.setMinWidth(USE_PREF_SIZE);
+        turn.setOnAction(event -> {
+            boolean shows = !page.isVisible();
+            if (shows) {
+                page.show(actions, cluster.get());
+            }
+            PanelParts.show(page, shows);
+            fields.setVisible(!shows);
+            turn.setText(say(shows ? "Back" : "Command"));
+        });
+        // The other buttons turn the pages of the fields, or say what is wrong with them.
+        foot.addEventFilter(
+                ActionEvent.ACTION,
+                event -> {
+                    if (page.isVisible()) {
+                        turn.fire();
+                    }
+                });
+        HBox top = new HBox(8);
+        top.setAlignment(Pos.BASELINE_LEFT);
+        getChildren().set(0, top);
+        top.getChildren().addAll(head, PanelParts.gap(), turn);
     }
 
     /// Information above the button.

@@ -2,6 +2,7 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.Futures;
@@ -48,6 +49,7 @@ public final class AddPopovers {
 
     public void topic(Node button) {
         TopicForm form = new TopicForm(Forms.Topic.suggested(snapshot.get()));
+        form.offerCommand(() -> List.of(new Action.CreateTopic(form.entered().plan())), snapshot);
         show(
                 button,
                 form,
@@ -58,6 +60,7 @@ public final class AddPopovers {
     public void producer(Node button) {
         ProducerForm form =
                 new ProducerForm(Forms.Producer.suggested(snapshot.get()), true, this::topics);
+        form.offerCommand(form::actions, snapshot);
         show(
                 button,
                 form,
@@ -68,6 +71,7 @@ public final class AddPopovers {
     public void consumer(Node button) {
         ConsumerForm form =
                 new ConsumerForm(Forms.Consumer.suggested(snapshot.get()), true, this::topics);
+        form.offerCommand(form::actions, snapshot);
         show(
                 button,
                 form,
@@ -78,12 +82,14 @@ public final class AddPopovers {
     /// Changes a running producer.
     public void change(Forms.Producer now, Node button) {
         ProducerForm form = new ProducerForm(now, false, List::of);
+        form.offerCommand(form::actions, snapshot);
         show(button, form, () -> form.entered().rejection(), () -> actions.change(form.entered()));
     }
 
     /// Changes a running consumer.
     public void change(Forms.Consumer now, Node button) {
         ConsumerForm form = new ConsumerForm(now, false, List::of);
+        form.offerCommand(form::actions, snapshot);
         show(button, form, () -> form.entered().rejection(), () -> actions.change(form.entered()));
     }
 

@@ -28,12 +28,16 @@ final class ClockForm extends AddForm {
         Fxml.load("clock-form.fxml", this);
         arrange();
         seconds.offer(1, (int) (Fault.SKEW_MS_MAX / SECOND_MS), SKEW_S);
-        onSubmit(Optional::empty, () -> skew.accept(seconds.getValue() * SECOND_MS));
-        onPress(behind, Optional::empty, () -> skew.accept(-seconds.getValue() * SECOND_MS));
+        onSubmit(Optional::empty, () -> skew.accept(ms()));
+        onPress(behind, Optional::empty, () -> skew.accept(-ms()));
         String already = say("It already shows the cluster's time.");
         onPress(
                 reset,
                 () -> isRight ? Optional.of(already) : Optional.empty(),
                 () -> skew.accept(0));
+    }
+
+    long ms() {
+        return seconds.getValue() * SECOND_MS;
     }
 }

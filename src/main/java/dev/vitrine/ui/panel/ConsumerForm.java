@@ -2,6 +2,7 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Fxml;
@@ -11,6 +12,7 @@ import javafx.fxml.FXML;
 import javafx.scene.control.TextField;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// The form for a new consumer, or for the settings of a running one.
@@ -47,6 +49,15 @@ final class ConsumerForm extends AddForm {
         isolation.offer(Forms.ISOLATIONS, first.isolation());
         commit.offer(Forms.Consumer.commits(), first.commit());
         processing.offer(0, (int) ConsumerPlan.PROCESSING_MS_MAX, first.processingMs());
+    }
+
+    List<Action> actions() {
+        Forms.Consumer wanted = entered();
+        List<String> read = List.of(wanted.topic().split(", "));
+        return List.of(
+                new Action.StartConsumer(
+                        wanted.plan(
+                                ConsumerPlan.of(wanted.name(), wanted.group(), read, Map.of()))));
     }
 
     Forms.Consumer entered() {

@@ -56,7 +56,7 @@ public final class Drawer extends BorderPane {
     private static final double TAB_GAP = 4;
 
     /// A narrower drawer moves its tabs closer together, so that the tools fit beside them.
-    private static final double CLOSE_BELOW = 1_300;
+    private static final double CLOSE_BELOW = 1_400;
 
     /// An even narrower one also has smaller letters on them.
     private static final double SMALL_BELOW = 720;
@@ -72,6 +72,8 @@ public final class Drawer extends BorderPane {
     @FXML private HBox tools;
     private final ActivityPanel story;
     private final Map<String, View> views = new LinkedHashMap<>();
+    private final Map<String, Node> panes = new LinkedHashMap<>();
+    private final ToggleGroup group = new ToggleGroup();
     private final Map<String, ToggleButton> tabs = new LinkedHashMap<>();
     private final DrawingView view;
     private final ReadOnlyStringWrapper shown = new ReadOnlyStringWrapper(this, "shown", "");
@@ -96,17 +98,11 @@ public final class Drawer extends BorderPane {
         view.setId("lens");
         view.selectionProperty().bindBidirectional(model.selectionProperty());
         model.marksProperty().subscribe(view::setMarks);
-        ToggleGroup group = new ToggleGroup();
         tabRow.getChildren()
-                .add(
-                        tab(
-                                group,
-                                STORY,
-                                () -> say("What happened"),
-                                () -> say("All events as text")));
+                .add(tab(STORY, () -> say("What happened"), () -> say("All events as text")));
         for (View tabView : views) {
             this.views.put(tabView.id(), tabView);
-            tabRow.getChildren().add(tab(group, tabView.id(), tabView::title, tabView::purpose));
+            tabRow.getChildren().add(tab(tabView.id(), tabView::title, tabView::purpose));
             tabView.onChange(view::redraw);
         }
         for (HBox place : List.of(besideTabs, belowTabs)) {
@@ -139,8 +135,13 @@ public final class Drawer extends BorderPane {
         open(STORY);
     }
 
-    private ToggleButton tab(
-            ToggleGroup group, String id, Supplier<String> title, Supplier<String> purpose) {
+    /// Adds a last tab, which has controls instead of a drawing.
+    public void addTab(String id, Supplier<String> title, Supplier<String> purpose, Node pane) {
+        panes.put(id, pane);
+        tabRow.getChildren().add(tab(id, title, purpose));
+    }
+
+    private ToggleButton tab(String id, Supplier<String> title, Supplier<String> purpose) {
         ToggleButton tab = new ToggleButton();
         LiveText.keep(tab.textProperty(), title);
         tab.setId("tab-" + id);
@@ -155,6 +156,10 @@ public final class Drawer extends BorderPane {
         tab.setOnAction(event -> {
             open(id);
             onTab.run();
+            if (panes.containsKey(id)) {
+                // Otherwise the letters that the user types would be keys of the window.
+                getCenter().requestFocus();
+            }
         });
         tabs.put(id, tab);
         return tab;
@@ -179,24 +184,29 @@ public final class Drawer extends BorderPane {
     /// Opens a tab; an unknown id opens the events.
     public void open(String id) {
         View tabView = views.get(id);
-        ToggleButton tab = tabs.get(tabView == null ? STORY : id);
+        String known = tabs.containsKey(id) ? id : STORY;
+        Node pane = panes.get(id);
+        ToggleButton tab = tabs.get(known);
         if (tab != null) {
             tab.setSelected(!isFolded);
         }
-        List<Node> its = isFolded ? List.of() : tabView == null ? story.tools() : tabView.tools();
+        List<Node> its =
+                isFolded || pane != null
+                        ? List.of()
+                        : tabView == null ? story.tools() : tabView.tools();
         tools.getChildren().setAll(its);
         tools.setManaged(!its.isEmpty());
         its.forEach(Drawer::keepWhole);
         head.fit();
         if (tabView == null) {
-            setCenter(story);
+            setCenter(pane == null ? story : pane);
         } else {
             view.setSource(tabView);
             setCenter(view);
             show(snapshot, nowMs);
         }
         PanelParts.show(getCenter(), !isFolded);
-        shown.set(tabView == null ? STORY : id);
+        shown.set(known);
         fit();
     }
 

@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -27,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The small forms for faults that need input.
 public final class FaultForms {
@@ -52,7 +54,8 @@ public final class FaultForms {
 
     /// Opens the form for faults of links. It starts with the link of the selected frame.
     public void links(Node button) {
-        popovers.show(button, new LinksForm(preset(), model, action, end));
+        LinksForm form = new LinksForm(preset(), model, action, end);
+        show(button, form, form::faults);
     }
 
     private Route preset() {
@@ -88,9 +91,7 @@ public final class FaultForms {
         NumberField ms = new NumberField();
         ms.offer(1, Fault.DELAY_MS_MAX, FRAME_DELAY_MS);
         form.add("ms", say("Delay, ms"), ms);
-        form.onSubmit(
-                Optional::empty, () -> submit(new Fault.DelayFrame(frame.frame(), ms.getValue())));
-        popovers.show(button, form);
+        ask(button, form, () -> new Fault.DelayFrame(frame.frame(), ms.getValue()));
     }
 
     // ---- nodes ---------------------------------------------------------------------------------
@@ -102,16 +103,21 @@ public final class FaultForms {
         NumberField ms = new NumberField();
         ms.offer(1, Fault.DELAY_MS_MAX, now > 0 ? now : SLOW_DISK_MS);
         form.add("ms", say("Time per write, ms"), ms);
-        form.onSubmit(Optional::empty, () -> submit(new Fault.SlowDisk(node.id(), ms.getValue())));
-        popovers.show(button, form);
+        ask(button, form, () -> new Fault.SlowDisk(node.id(), ms.getValue()));
     }
 
     /// Sets a node's clock ahead, or behind.
     void clock(NodeView node, Node button) {
         String title = say("Clock of %s", nameOf(node));
         boolean isRight = node.faults().skewMs() == 0;
-        popovers.show(
-                button, new ClockForm(title, isRight, ms -> submit(new Fault.Skew(node.id(), ms))));
+        ClockForm form = new ClockForm(title, isRight, ms -> submit(new Fault.Skew(node.id(), ms)));
+        show(
+                button,
+                form,
+                () ->
+                        List.of(
+                                new Fault.Skew(node.id(), form.ms()),
+                                new Fault.Skew(node.id(), -form.ms())));
     }
 
     /// Corrupts the newest batch in one of a node's logs.
@@ -128,13 +134,13 @@ public final class FaultForms {
         ChoiceField log = new ChoiceField();
         log.offer(logs.stream().map(TopicPartition::toString).toList(), logs.getFirst().toString());
         form.add("log", say("Partition"), log);
-        form.onSubmit(
-                Optional::empty,
+        ask(
+                button,
+                form,
                 () -> {
                     TopicPartition id = logs.get(log.getItems().indexOf(log.getValue()));
-                    submit(new Fault.Corrupt(node.id(), id.topic(), id.partition()));
+                    return new Fault.Corrupt(node.id(), id.topic(), id.partition());
                 });
-        popovers.show(button, form);
     }
 
     boolean hasRecords(NodeView node) {
@@ -162,7 +168,18 @@ public final class FaultForms {
                 say(
                         "It loses all stored data. You can't undo this. After a restart, it copies"
                                 + " its logs from the other replicas."));
-        form.onSubmit(Optional::empty, () -> submit(new Fault.Wipe(node.id())));
+        ask(button, form, () -> new Fault.Wipe(node.id()));
+    }
+
+    /// Shows a form whose button applies one fault.
+    private void ask(Node button, AddForm form, Supplier<Fault> fault) {
+        form.onSubmit(Optional::empty, () -> submit(fault.get()));
+        show(button, form, () -> List.of(fault.get()));
+    }
+
+    /// @param faults what the form's buttons would apply
+    private void show(Node button, AddForm form, Supplier<List<Fault>> faults) {
+        form.offerCommand(() -> faults.get().stream().map(Action::of).toList(), model::snapshot);
         popovers.show(button, form);
     }
 

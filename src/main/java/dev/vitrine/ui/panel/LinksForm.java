@@ -90,6 +90,21 @@ final class LinksForm extends AddForm {
 
     // ---- what the fields say -------------------------------------------------------------------
 
+    /// What the buttons would apply.
+    List<Fault> faults() {
+        List<Fault> faults = new ArrayList<>();
+        if (wrongEnds().isEmpty()) {
+            faults.addAll(List.of(new Fault.Hold(route()), new Fault.Drop(route())));
+        }
+        if (wrongDelay().isEmpty()) {
+            faults.add(new Fault.Delay(route(), least.getValue(), most.getValue()));
+        }
+        if (wrongCut().isEmpty()) {
+            faults.addAll(List.of(cut(false), cut(true)));
+        }
+        return faults;
+    }
+
     private Route route() {
         String name = api.getValue();
         return new Route(

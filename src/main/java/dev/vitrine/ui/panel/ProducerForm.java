@@ -2,6 +2,7 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.ui.model.FormSetting;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Fxml;
@@ -45,6 +46,13 @@ final class ProducerForm extends AddForm {
         keys.setText(first.keys());
         bytes.offer(0, ProducerPlan.RECORD_BYTES_MAX, first.recordBytes());
         transactionalId.setText(first.transactionalId());
+    }
+
+    List<Action> actions() {
+        Forms.Producer wanted = entered();
+        return List.of(
+                new Action.StartProducer(
+                        wanted.plan(ProducerPlan.of(wanted.name(), wanted.topic()))));
     }
 
     Forms.Producer entered() {

@@ -7,7 +7,6 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.Cluster;
@@ -35,7 +34,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -238,16 +236,7 @@ public final class Session implements AutoCloseable {
     }
 
     public void create(Forms.Topic topic) {
-        Map<String, String> settings = new TreeMap<>(topic.settings());
-        settings.put("min.insync.replicas", Integer.toString(topic.minInSync()));
-        perform(
-                new Action.CreateTopic(
-                        new TopicPlan(
-                                topic.name(),
-                                topic.partitions(),
-                                topic.replicas(),
-                                List.of(),
-                                settings)));
+        perform(new Action.CreateTopic(topic.plan()));
     }
 
     public void start(Forms.Producer wanted) {

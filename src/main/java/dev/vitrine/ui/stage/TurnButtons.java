@@ -96,6 +96,7 @@ final class TurnButtons {
             case Action.Administrative _,
                     Action.Unawaited _,
                     Action.AddBroker _,
+                    Action.Command _,
                     Action.Time _,
                     Action.Break _ ->
                     content.nodes().stream().allMatch(node -> verb(action, node.id()) == null);
@@ -115,6 +116,7 @@ final class TurnButtons {
             case Action.Configure(var _, String setting, var _) ->
                     say("Set %s to its default", setting);
             case Action.AddBroker _ -> say("Add a broker");
+            case Action.Command run -> say("Run the command %s", run.command().tool().script());
             case Action.Reassign(var partition, List<Integer> replicas) ->
                     say(
                             "Move %s to brokers %s",

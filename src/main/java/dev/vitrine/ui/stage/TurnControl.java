@@ -68,6 +68,7 @@ record TurnControl(
                     Action.Unawaited _,
                     Action.AddBroker _,
                     Action.OfProgram _,
+                    Action.Command _,
                     Action.Break _,
                     Action.Time _ ->
                     null;

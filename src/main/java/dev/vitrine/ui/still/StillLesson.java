@@ -19,6 +19,7 @@ import dev.vitrine.player.Player;
 import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.ui.course.LessonPlay;
 import dev.vitrine.ui.course.Pacing;
 import dev.vitrine.ui.draw.HeadlessDrawing;
@@ -210,6 +211,12 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     public void onFact(FactResult result) {
         super.onFact(result);
         play.show(() -> model.challenge().show(result));
+    }
+
+    @Override
+    public void onOutput(CommandOutput output) {
+        super.onOutput(output);
+        play.onOutput(output.withoutAddress());
     }
 
     @Override

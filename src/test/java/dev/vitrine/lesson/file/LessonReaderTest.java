@@ -58,12 +58,12 @@ final class LessonReaderTest {
     }
 
     @Test
-    void readingLoadsNoClassThatASettingNames() {
+    void settingCannotNameAnyClass() {
         String settings = "\"settings\": { \"partitioner.class\": \"no.Such\" }";
         String text = SMALL.replace("\"topic\": \"orders\"", "\"topic\": \"orders\", " + settings);
 
-        assertThat(LessonReader.read("small.json", text).topology().clients().producers())
-                .hasSize(1);
+        assertThatThrownBy(() -> LessonReader.read("small.json", text))
+                .hasMessageContaining("partitioner.class can name only Kafka's own");
     }
 
     @Test

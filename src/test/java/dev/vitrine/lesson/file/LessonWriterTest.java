@@ -14,6 +14,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
@@ -99,6 +100,7 @@ final class LessonWriterTest {
                         new Action.Send("shop", 5, LessonProducer.AS_PLANNED),
                         new Action.Send("shop", 1, 0, "a", "3 salads"),
                         new Action.DeleteKey("shop", "a"),
+                        new Action.Command(ToolCommand.parse("topics --list"), List.of(), true),
                         new Action.PauseClient("till"),
                         new Action.ResumeClient("till"),
                         new Action.CrashClient("till"),

@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
 
 /// Requests and responses between clients and brokers, as a space-time diagram.
 public final class TimelineView implements View {
-    private static final double FILTER_WIDTH = 190;
+    private static final double FILTER_WIDTH = 170;
 
     /// Saves exported files.
     public interface Saver {

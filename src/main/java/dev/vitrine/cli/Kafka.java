@@ -1,0 +1,107 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.live.RunningClusters;
+import dev.vitrine.live.RunningClusters.Found;
+import dev.vitrine.tools.Tool;
+import dev.vitrine.tools.ToolCommand;
+import dev.vitrine.tools.ToolException;
+import dev.vitrine.tools.ToolJars;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/// `vitrine kafka`: runs one of Kafka's tools. Picocli only shows the help. It never sees the
+/// arguments of a tool, because it would replace `@file` and answer `--help`.
+@Command(
+        name = Kafka.NAME,
+        customSynopsis = "vitrine kafka TOOL [OPTION...]",
+        description = {
+            "Run one of Apache Kafka's own tools, such as kafka-topics.",
+            "The options and the output are Kafka's: vitrine kafka TOOL --help lists them. Without"
+                    + " --bootstrap-server, a tool uses the Vitrine that is running.",
+            "",
+            "  topics                Create, describe, change and delete topics.",
+            "  console-producer      Write a record for each line that you type.",
+            "  console-consumer      Print the records of a topic.",
+            "  consumer-groups       Show groups and their lag, and reset their offsets.",
+            "  configs               Show and change settings.",
+            "  get-offsets           Show where logs begin and end.",
+            "  reassign-partitions   Move partitions to other brokers.",
+            "  leader-election       Elect the leaders of partitions.",
+            "  producer-perf-test    Write many records, and measure how fast that is.",
+            "",
+            "Kafka's names work too, such as kafka-topics and kafka-topics.sh.",
+            ""
+        })
+final class Kafka implements Callable<Integer> {
+    static final String NAME = "kafka";
+
+    @Spec private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        spec.commandLine().usage(spec.commandLine().getOut());
+        return 0;
+    }
+
+    /// Whether the arguments are `kafka TOOL …` or `kafka-TOOL …`.
+    static boolean namesTool(String... args) {
+        return (args.length > 1 && args[0].equals(NAME) && !args[1].startsWith("-"))
+                || (args.length > 0
+                        && args[0].startsWith(Tool.PREFIX)
+                        && Tool.called(args[0]).isPresent());
+    }
+
+    /// Runs the tool in this process, which it may end.
+    ///
+    /// @return the exit code
+    static int runTool(PrintWriter err, String... args) {
+        List<String> words = List.of(args).subList(args[0].equals(NAME) ? 1 : 0, args.length);
+        try {
+            ToolCommand command =
+                    new ToolCommand(
+                            ToolCommand.toolCalled(words.getFirst()),
+                            words.subList(1, words.size()));
+            if (command.lacksAddress()) {
+                command = command.at(onlyAddress(RunningClusters.ofUser().find()));
+            }
+            return ToolJars.run(command, true);
+        } catch (ToolException | CommandException e) {
+            err.println(e.getMessage());
+            return ExitCodes.REJECTED;
+        }
+    }
+
+    /// @throws CommandException unless exactly one cluster runs
+    static String onlyAddress(List<Found> found) {
+        List<Found> running = found.stream().filter(Found::isRunning).toList();
+        if (running.size() == 1) {
+            return running.getFirst().bootstrap();
+        }
+        if (!running.isEmpty()) {
+            throw new CommandException(
+                    "%d Vitrines are running: choose one with %s."
+                            .formatted(
+                                    running.size(),
+                                    running.stream()
+                                            .map(each -> "--bootstrap-server " + first(each))
+                                            .collect(Collectors.joining(" or "))));
+        }
+        throw new CommandException(
+                (found.isEmpty()
+                                ? "No Vitrine is running"
+                                : "The Vitrine at " + first(found.getFirst()) + " no longer runs")
+                        + ": open its window, start vitrine serve, or name a cluster with"
+                        + " --bootstrap-server.");
+    }
+
+    private static String first(Found cluster) {
+        return cluster.bootstrap().split(",")[0];
+    }
+}

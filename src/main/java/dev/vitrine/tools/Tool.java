@@ -1,0 +1,79 @@
+package dev.vitrine.tools;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The tools of Kafka that Vitrine brings.
+public enum Tool {
+    TOPICS("TopicCommand"),
+    CONSOLE_PRODUCER("ConsoleProducer"),
+    CONSOLE_CONSUMER("consumer.ConsoleConsumer"),
+    CONSUMER_GROUPS("consumer.group.ConsumerGroupCommand"),
+    CONFIGS("ConfigCommand"),
+    GET_OFFSETS("GetOffsetShell"),
+    REASSIGN_PARTITIONS("reassign.ReassignPartitionsCommand"),
+    LEADER_ELECTION("LeaderElectionCommand"),
+    PRODUCER_PERF_TEST("ProducerPerformance");
+
+    /// The names of Kafka's scripts begin with it.
+    public static final String PREFIX = "kafka-";
+
+    private final String mainClass;
+
+    Tool(String mainClass) {
+        this.mainClass = "org.apache.kafka.tools." + mainClass;
+    }
+
+    /// @param name `topics`, or Kafka's script: `kafka-topics`, `bin/kafka-topics.sh`,
+    ///   `bin\windows\kafka-topics.bat`
+    public static Optional<Tool> called(String name) {
+        String script = name.replaceFirst("^.*[/\\\\]", "").replaceFirst("\\.(sh|bat)$", "");
+        return Arrays.stream(values())
+                .filter(tool -> tool.word().equals(name) || tool.script().equals(script))
+                .findFirst();
+    }
+
+    /// The words of all tools, with commas.
+    public static String words() {
+        return Arrays.stream(values()).map(Tool::word).collect(Collectors.joining(", "));
+    }
+
+    /// Commands to begin with.
+    ///
+    /// @param topic the one that they read and write
+    public static List<ToolCommand> examples(String topic) {
+        return Stream.of(
+                        "topics --describe --exclude-internal",
+                        "topics --create --topic events --partitions 2",
+                        "console-producer --topic " + topic,
+                        "console-consumer --topic " + topic + " --from-beginning",
+                        "consumer-groups --describe --all-groups",
+                        "get-offsets --topic " + topic,
+                        "configs --describe --entity-type topics --entity-name " + topic,
+                        "leader-election --election-type preferred --all-topic-partitions",
+                        "reassign-partitions --list",
+                        "producer-perf-test --topic "
+                                + topic
+                                + " --num-records 100 --record-size 20 --throughput 10")
+                .map(ToolCommand::parse)
+                .toList();
+    }
+
+    /// `console-producer`
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// `kafka-console-producer`
+    public String script() {
+        return PREFIX + word();
+    }
+
+    String mainClass() {
+        return mainClass;
+    }
+}

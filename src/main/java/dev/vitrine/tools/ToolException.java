@@ -1,0 +1,20 @@
+package dev.vitrine.tools;
+
+import dev.vitrine.text.Message;
+
+/// A tool cannot run. The message is for the user, in whole sentences.
+public final class ToolException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Message sentence;
+
+    ToolException(Message sentence) {
+        super(sentence.toString());
+        this.sentence = sentence;
+    }
+
+    /// The message, for the language of the window.
+    public Message sentence() {
+        return sentence;
+    }
+}

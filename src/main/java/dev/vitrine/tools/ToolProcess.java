@@ -1,0 +1,156 @@
+package dev.vitrine.tools;
+
+import dev.vitrine.text.Message;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.Reader;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/// A tool in a process of its own, on this Java. It ends at the latest with Vitrine. No method
+/// waits for the tool, and any thread may call.
+public final class ToolProcess implements AutoCloseable {
+    /// The options of this JVM that the tool needs too: those for the libraries, and the cache.
+    private static final Pattern INHERITED =
+            Pattern.compile(
+                    "(--enable-native-access|--sun-misc-unsafe-memory-access|--add-modules"
+                            + "|-XX:AOTCache|-Xlog:aot\\*|-Djava\\.io\\.tmpdir)=.*");
+
+    private static final List<String> OPTIONS =
+            List.of(
+                    "-Xmx512m",
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-Dstdin.encoding=UTF-8",
+                    "-Dstdout.encoding=UTF-8",
+                    "-Dstderr.encoding=UTF-8");
+
+    private final Process process;
+    private final OutputLines output = new OutputLines();
+    private final BlockingQueue<String> input = new LinkedBlockingQueue<>(ToolMain.WAITING_MAX);
+    private final CompletableFuture<Integer> ended = new CompletableFuture<>();
+    private final Thread writer;
+    private volatile boolean isStopped;
+
+    private ToolProcess(Process process, Path folder, ToolCommand command, boolean warns) {
+        this.process = process;
+        this.writer =
+                Thread.ofPlatform()
+                        .name("tool-input")
+                        .daemon()
+                        .unstarted(() -> write(folder, command, warns));
+    }
+
+    /// @param warns whether the output has the warnings of Kafka's clients
+    /// @throws ToolException if it cannot start
+    public static ToolProcess start(ToolCommand command, boolean warns) {
+        Path folder = ToolJars.folder();
+        try {
+            Process process = new ProcessBuilder(java()).redirectErrorStream(true).start();
+            ToolProcess started = new ToolProcess(process, folder, command, warns);
+            started.writer.start();
+            Thread.ofPlatform().name("tool-output").daemon().start(started::read);
+            return started;
+        } catch (IOException e) {
+            throw new ToolException(
+                    Message.of("%s cannot start: %s.", command.tool().script(), e.getMessage()));
+        }
+    }
+
+    private static List<String> java() {
+        List<String> words = new ArrayList<>();
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(OPTIONS);
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(INHERITED.asMatchPredicate())
+                .forEach(words::add);
+        Module module = ToolMain.class.getModule();
+        if (!module.isNamed()) {
+            words.addAll(List.of("--class-path", System.getProperty("java.class.path")));
+            words.add(ToolMain.class.getName());
+            return words;
+        }
+        // An installed Vitrine has none: its Java contains all modules.
+        String modulePath = System.getProperty("jdk.module.path");
+        if (modulePath != null) {
+            words.addAll(List.of("--module-path", modulePath));
+        }
+        words.addAll(List.of("--module", module.getName() + "/" + ToolMain.class.getName()));
+        return words;
+    }
+
+    private void write(Path folder, ToolCommand command, boolean warns) {
+        try (DataOutputStream out = new DataOutputStream(process.getOutputStream())) {
+            ToolMain.writeCommand(out, folder, command, warns);
+            while (true) {
+                out.flush();
+                ToolMain.writeText(out, input.take());
+            }
+        } catch (IOException | InterruptedException e) {
+            // The tool has ended, or it ends because its input is closed now.
+        }
+    }
+
+    private void read() {
+        try (Reader in = process.inputReader(StandardCharsets.UTF_8)) {
+            output.readAll(in);
+        } catch (IOException e) {
+            // Killing the process closes the stream.
+            process.destroyForcibly();
+        }
+        int exitCode = process.onExit().join().exitValue();
+        writer.interrupt();
+        ended.complete(exitCode);
+    }
+
+    /// Both its standard output and its standard error.
+    public OutputLines output() {
+        return output;
+    }
+
+    /// Completes with the exit code, after the last line of the output.
+    public CompletableFuture<Integer> ended() {
+        return ended;
+    }
+
+    /// Gives the tool a line of input.
+    ///
+    /// @return false if too many lines wait
+    public boolean type(String line) {
+        return input.offer(line + "\n");
+    }
+
+    /// Ends the tool's input, like Ctrl+D.
+    public void endInput() {
+        if (!input.offer("")) {
+            stop();
+        }
+    }
+
+    /// Stops the tool, like Ctrl+C. It is killed if it needs too long.
+    public void stop() {
+        isStopped = true;
+        writer.interrupt();
+        CompletableFuture.delayedExecutor(2 * ToolMain.STOP_S_MAX, TimeUnit.SECONDS)
+                .execute(this::close);
+    }
+
+    public boolean isStopped() {
+        return isStopped;
+    }
+
+    /// Kills the tool.
+    @Override
+    public void close() {
+        process.toHandle().destroyForcibly();
+    }
+}

@@ -1,0 +1,7 @@
+/// Kafka's own command-line tools, such as `kafka-topics`.
+///
+/// A [Tool] with its arguments is a [ToolCommand]. [ToolJars] loads and runs it in this process,
+/// for `vitrine kafka`. The window and lessons start a [ToolProcess], because a tool reads the
+/// standard input and ends its process. [LessonOptions] limits the commands of lessons.
+/// [OutputReader] finds the values in a tool's output.
+package dev.vitrine.tools;

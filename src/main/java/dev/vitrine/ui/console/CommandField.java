@@ -1,0 +1,79 @@
+package dev.vitrine.ui.console;
+
+import javafx.event.ActionEvent;
+import javafx.scene.control.TextField;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/// The line into which the user types. The keys up and down go through earlier commands.
+final class CommandField extends TextField {
+    static final int HISTORY_MAX = 100;
+
+    /// The most lines that one paste enters.
+    private static final int PASTED_MAX = 1_000;
+
+    private final List<String> history = new ArrayList<>();
+
+    /// The place in the history that is shown; its size for the new line.
+    private int place;
+
+    private String draft = "";
+    private boolean takesLines;
+
+    CommandField() {
+        addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                event -> {
+                    if (event.getCode() == KeyCode.UP || event.getCode() == KeyCode.DOWN) {
+                        recall(event.getCode() == KeyCode.UP ? -1 : 1);
+                        event.consume();
+                    }
+                });
+    }
+
+    void remember(String command) {
+        history.remove(command);
+        history.add(command);
+        if (history.size() > HISTORY_MAX) {
+            history.removeFirst();
+        }
+        place = history.size();
+    }
+
+    private void recall(int step) {
+        if (place == history.size()) {
+            draft = getText();
+        }
+        place = Math.clamp((long) place + step, 0, history.size());
+        setText(place == history.size() ? draft : history.get(place));
+        end();
+    }
+
+    /// @param takesLines whether each pasted line is entered by itself
+    void setTakesLines(boolean takesLines) {
+        this.takesLines = takesLines;
+    }
+
+    /// Manuals break a long command with backslashes. A text field would join the lines without a
+    /// space.
+    @Override
+    public void paste() {
+        String text = Objects.requireNonNullElse(Clipboard.getSystemClipboard().getString(), "");
+        if (!takesLines) {
+            replaceSelection(text.strip().replaceAll("\\\\?\\R\\s*", " "));
+            return;
+        }
+        String[] lines = text.split("\\R", -1);
+        for (int at = 0; at < Math.min(lines.length, PASTED_MAX); at++) {
+            if (at > 0) {
+                fireEvent(new ActionEvent());
+            }
+            replaceSelection(lines[at]);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.vitrine.ui.console;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.fault.FaultSyntaxException;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.workload.WorkloadException;
+
+import javafx.scene.control.Button;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// The page of a form that shows what the form does as a command.
+public final class CommandPage extends VBox {
+    private static final double GAP = 8;
+    private static final double WIDTH_MIN = 240;
+    private static final double HEIGHT_MIN = 100;
+
+    private final OutputPane output = new OutputPane();
+    private final Button copy = new Button(say("Copy"));
+
+    public CommandPage() {
+        super(GAP);
+        output.setPrefViewportWidth(WIDTH_MIN);
+        output.setPrefViewportHeight(HEIGHT_MIN);
+        VBox.setVgrow(output, Priority.ALWAYS);
+        getChildren().addAll(output, copy);
+    }
+
+    /// @param actions may reject the values of the form
+    public void show(Supplier<List<Action>> actions, Snapshot cluster) {
+        try {
+            List<ActionCommands.Shown> all =
+                    actions.get().stream().map(new ActionCommands(cluster)::of).toList();
+            output.show(all.stream().flatMap(each -> each.lines().stream()).distinct().toList());
+            String lines =
+                    all.stream().map(ActionCommands.Shown::line).collect(Collectors.joining("\n"));
+            copy.setOnAction(event -> OutputPane.copy(lines));
+            copy.setDisable(all.isEmpty());
+        } catch (WorkloadException | FaultSyntaxException e) {
+            output.show(
+                    List.of(
+                            ConsoleLine.note(
+                                    say("These values make no command: %s.", e.getMessage()))));
+            copy.setDisable(true);
+        }
+    }
+}

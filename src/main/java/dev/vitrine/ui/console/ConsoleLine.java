@@ -1,0 +1,66 @@
+package dev.vitrine.ui.console;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.tools.OutputReader;
+import dev.vitrine.tools.OutputValue;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A line of an [OutputPane].
+///
+/// @param values what the user can point at
+record ConsoleLine(Kind kind, String text, List<OutputValue> values) {
+    private static final int TAB_STOP = 4;
+    private static final int TAB_MIN = 2;
+
+    enum Kind {
+        /// What the user or the lesson has typed.
+        TYPED,
+        /// What a tool has printed. Such a line is not wrapped, so that tables keep their columns.
+        OUTPUT,
+        /// What Vitrine says.
+        NOTE
+    }
+
+    static ConsoleLine typed(String text) {
+        return new ConsoleLine(Kind.TYPED, text, List.of());
+    }
+
+    static ConsoleLine note(String text) {
+        return new ConsoleLine(Kind.NOTE, text, List.of());
+    }
+
+    /// @param dropped how many lines before them are missing
+    static List<ConsoleLine> output(OutputReader reader, long dropped, List<String> lines) {
+        List<ConsoleLine> all = new ArrayList<>();
+        if (dropped > 0) {
+            all.add(note(say("Lines that are left out here: %s.", dropped)));
+        }
+        lines.forEach(line -> all.add(withoutTabs(line, reader.read(line))));
+        return all;
+    }
+
+    /// JavaFX leaves almost no gap for some tabs, so spaces replace them.
+    private static ConsoleLine withoutTabs(String line, List<OutputValue> values) {
+        StringBuilder text = new StringBuilder();
+        int[] places = new int[line.length() + 1];
+        for (int at = 0; at < line.length(); at++) {
+            if (line.charAt(at) == '\t') {
+                text.repeat(' ', TAB_MIN + Math.floorMod(-text.length() - TAB_MIN, TAB_STOP));
+            } else {
+                text.append(line.charAt(at));
+            }
+            places[at + 1] = text.length();
+        }
+        return new ConsoleLine(
+                Kind.OUTPUT,
+                text.toString(),
+                values.stream()
+                        .map(at ->
+                                new OutputValue(
+                                        places[at.from()], places[at.to()], at.field(), at.row()))
+                        .toList());
+    }
+}

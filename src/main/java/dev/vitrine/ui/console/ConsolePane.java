@@ -1,0 +1,356 @@
+package dev.vitrine.ui.console;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.run.LiveRun;
+import dev.vitrine.run.action.ActionLog;
+import dev.vitrine.run.action.CommandRunner;
+import dev.vitrine.tools.OutputLines;
+import dev.vitrine.tools.OutputReader;
+import dev.vitrine.tools.OutputValue;
+import dev.vitrine.tools.Tool;
+import dev.vitrine.tools.ToolCommand;
+import dev.vitrine.tools.ToolException;
+import dev.vitrine.tools.ToolProcess;
+import dev.vitrine.ui.theme.LiveText;
+
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The console: runs Kafka's tools on the shown cluster, one at a time, and lists the actions so
+/// far as commands. On the JavaFX thread.
+public final class ConsolePane extends VBox implements AutoCloseable {
+    /// The id of its tab.
+    public static final String ID = "console";
+
+    /// How often new output is shown at most.
+    private static final long REFRESH_MS = 100;
+
+    private static final double GAP = 6;
+
+    private final Supplier<Optional<LiveRun>> shownRun;
+    private final Consumer<Consumer<LiveRun>> whenReady;
+    private final Supplier<Snapshot> cluster;
+    private final OutputPane output = new OutputPane();
+    private final OutputPane actions = new OutputPane();
+    private final Label prompt = new Label();
+    private final CommandField field = new CommandField();
+    private final Button stop = new Button();
+    private final ToggleButton showsActions = new ToggleButton();
+    private @Nullable Running running;
+    private @Nullable List<ActionLog.Done> listed;
+    private long refreshedMs = Long.MIN_VALUE / 2;
+
+    /// Whether the output has only the introduction.
+    private boolean isFresh;
+
+    private record Running(LiveRun run, Tool tool, ToolProcess process, OutputReader reader) {}
+
+    /// @param shownRun the live run of the window, if there is one
+    /// @param whenReady passes on the run if it takes commands now, and otherwise says why not
+    /// @param cluster its present state
+    public ConsolePane(
+            Supplier<Optional<LiveRun>> shownRun,
+            Consumer<Consumer<LiveRun>> whenReady,
+            Supplier<Snapshot> cluster) {
+        super(GAP);
+        this.shownRun = shownRun;
+        this.whenReady = whenReady;
+        this.cluster = cluster;
+        setId(ID);
+        getStylesheets().add(OutputPane.sheet());
+        getStyleClass().add("v-console");
+        output.setId("console-output");
+        actions.setId("console-actions");
+        actions.visibleProperty().bind(showsActions.selectedProperty());
+        output.visibleProperty().bind(showsActions.selectedProperty().not());
+        StackPane pages = new StackPane(output, actions);
+        pages.setMinSize(0, 0);
+        pages.setPrefSize(0, 0);
+        VBox.setVgrow(pages, Priority.ALWAYS);
+        // Otherwise the letters that the user types next would be keys of the window.
+        pages.addEventFilter(MouseEvent.MOUSE_RELEASED, event -> field.requestFocus());
+        getChildren().addAll(pages, inputRow());
+        LiveText.onChange(this, this::renewTexts);
+        clear();
+        showPrompt();
+    }
+
+    private HBox inputRow() {
+        prompt.getStyleClass().add("v-console-prompt");
+        field.setId("console-input");
+        field.setOnAction(event -> enter());
+        field.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
+        HBox.setHgrow(field, Priority.ALWAYS);
+        stop.setId("console-stop");
+        LiveText.setText(stop, english("Stop"));
+        stop.setOnAction(event -> stop());
+        MenuButton examples = new MenuButton();
+        examples.setId("console-examples");
+        LiveText.setText(examples, english("Examples"));
+        // JavaFX does not open a menu without items.
+        examples.getItems().setAll(new MenuItem(""));
+        examples.setOnShowing(event -> examples.getItems().setAll(examples()));
+        showsActions.setId("console-show-actions");
+        showsActions
+                .selectedProperty()
+                .subscribe(isOn ->
+                        LiveText.setText(
+                                showsActions,
+                                isOn
+                                        ? english("Back to the output")
+                                        : english("Actions as commands")));
+        showsActions.setOnAction(event -> {
+            listActions();
+            field.requestFocus();
+        });
+        for (Region part : List.of(prompt, stop, examples, showsActions)) {
+            part.setMinWidth(USE_PREF_SIZE);
+        }
+        HBox row = new HBox(GAP, prompt, field, stop, examples, showsActions);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+
+    /// @param onPoint gets the value that the user points at, and null when that ends
+    public void setOnPoint(Consumer<@Nullable OutputValue> onPoint) {
+        output.setOnPoint(onPoint);
+    }
+
+    @Override
+    public void requestFocus() {
+        field.requestFocus();
+    }
+
+    private void renewTexts() {
+        if (isFresh) {
+            clear();
+        }
+        listed = null;
+        showPrompt();
+    }
+
+    private static List<ConsoleLine> introduction() {
+        return List.of(
+                ConsoleLine.note(
+                        say(
+                                "This console runs Kafka's own tools on this cluster. Try"
+                                    + " kafka-topics --describe, and point at a value to see it on"
+                                    + " the stage.")),
+                ConsoleLine.note(say("The tools: %s.", Tool.words())));
+    }
+
+    private void clear() {
+        output.show(introduction());
+        isFresh = true;
+    }
+
+    private void print(ConsoleLine line) {
+        isFresh = false;
+        showsActions.setSelected(false);
+        output.add(List.of(line));
+        output.scrollToEnd();
+    }
+
+    private List<MenuItem> examples() {
+        String topic =
+                cluster.get().topics().stream()
+                        .filter(each -> !each.internal())
+                        .map(Snapshot.TopicView::name)
+                        .findFirst()
+                        .orElse("orders");
+        List<MenuItem> items = new ArrayList<>();
+        for (ToolCommand command : Tool.examples(topic)) {
+            MenuItem item = new MenuItem(command.text());
+            item.setMnemonicParsing(false);
+            item.setOnAction(event -> {
+                field.setText(command.text());
+                field.requestFocus();
+                field.end();
+            });
+            items.add(item);
+        }
+        return items;
+    }
+
+    // ---- the user ------------------------------------------------------------------------------
+
+    private void key(KeyEvent event) {
+        OutputPane shown = showsActions.isSelected() ? actions : output;
+        boolean isC = event.getCode() == KeyCode.C && field.getSelectedText().isEmpty();
+        if (isC && event.isShortcutDown() && shown.hasSelection()) {
+            shown.copy();
+        } else if (isC && event.isControlDown()) {
+            stop();
+        } else if (event.getCode() == KeyCode.D && event.isControlDown() && running != null) {
+            running.process.endInput();
+        } else {
+            return;
+        }
+        event.consume();
+    }
+
+    private void enter() {
+        String line = field.getText();
+        Running now = running;
+        if (now != null && now.tool == Tool.CONSOLE_PRODUCER) {
+            if (now.process.type(line)) {
+                field.clear();
+                print(ConsoleLine.typed(">" + line));
+            }
+        } else if (now != null) {
+            print(ConsoleLine.note(say("%s still runs. Stop it first.", now.tool.script())));
+        } else if (line.strip().equals("clear") || line.strip().equals("help")) {
+            field.clear();
+            clear();
+        } else if (!line.isBlank()) {
+            whenReady.accept(run -> start(line.strip(), run));
+        }
+    }
+
+    private void start(String line, LiveRun run) {
+        field.remember(line);
+        field.clear();
+        CommandRunner brokers = run.executor().commands();
+        try {
+            ToolCommand command =
+                    ToolCommand.parse(line).onlyAt(brokers.address(), brokers.ports());
+            ToolProcess process = ToolProcess.start(command, true);
+            running = new Running(run, command.tool(), process, new OutputReader(command));
+            print(ConsoleLine.typed("$ " + command.text()));
+            if (run.cluster().clock().isPaused()) {
+                print(ConsoleLine.note(say("Time is paused. The brokers answer when it goes on.")));
+            }
+        } catch (ToolException e) {
+            print(
+                    ConsoleLine.typed(
+                            "$ "
+                                    + line.substring(
+                                            0,
+                                            Math.min(line.length(), OutputLines.LINE_CHARS_MAX))));
+            print(ConsoleLine.note(say(e.sentence())));
+        }
+        showPrompt();
+    }
+
+    private void stop() {
+        if (running != null) {
+            running.process.stop();
+        }
+        field.requestFocus();
+    }
+
+    private void showPrompt() {
+        Tool tool = running == null ? null : running.tool;
+        prompt.setText(tool == null ? "$" : tool == Tool.CONSOLE_PRODUCER ? ">" : "…");
+        field.setTakesLines(tool == Tool.CONSOLE_PRODUCER);
+        String hint =
+                tool == null
+                        ? say("Type a command of Kafka")
+                        : tool == Tool.CONSOLE_PRODUCER
+                                ? say("Each line becomes a record. Ctrl+C ends the input.")
+                                : say("%s runs. Ctrl+C stops it.", tool.script());
+        field.setPromptText(hint);
+        field.setAccessibleText(hint);
+        stop.setDisable(tool == null);
+    }
+
+    // ---- the tool ------------------------------------------------------------------------------
+
+    /// Shows what the tool has printed since the last frame.
+    ///
+    /// @param frameMs the pulse's time
+    public void frame(long frameMs) {
+        if (frameMs - refreshedMs < REFRESH_MS) {
+            return;
+        }
+        refreshedMs = frameMs;
+        listActions();
+        Running now = running;
+        if (now == null) {
+            return;
+        }
+        boolean hasEnded = now.process.ended().isDone();
+        OutputLines.Taken said = now.process.output().take();
+        output.add(ConsoleLine.output(now.reader, said.dropped(), said.lines()));
+        if (hasEnded) {
+            end(now);
+        } else if (shownRun.get().filter(now.run::equals).isEmpty()) {
+            close();
+            print(
+                    ConsoleLine.note(
+                            say(
+                                    "%s was stopped, because its cluster has ended.",
+                                    now.tool.script())));
+        }
+    }
+
+    private void end(Running ended) {
+        running = null;
+        showPrompt();
+        int exitCode = ended.process.ended().join();
+        if (ended.process.isStopped()) {
+            output.add(List.of(ConsoleLine.note(say("Stopped."))));
+        } else if (exitCode != 0) {
+            output.add(List.of(ConsoleLine.note(say("The exit code is %s.", exitCode))));
+            // The tools say first what is wrong, and then print their help or a stack trace.
+            output.scrollToCommand();
+        }
+    }
+
+    private void listActions() {
+        if (!showsActions.isSelected()) {
+            return;
+        }
+        List<ActionLog.Done> done =
+                shownRun.get().map(run -> run.executor().actionLog().newest()).orElse(List.of());
+        if (done.equals(listed)) {
+            return;
+        }
+        listed = done;
+        ActionCommands commands = new ActionCommands(cluster.get());
+        actions.show(
+                done.isEmpty()
+                        ? List.of(
+                                ConsoleLine.note(
+                                        say(
+                                                "Do something in the window, and its command"
+                                                        + " appears here.")))
+                        : done.stream()
+                                .flatMap(each -> commands.of(each.action()).lines().stream())
+                                .toList());
+        actions.scrollToEnd();
+    }
+
+    /// Kills the tool that runs.
+    @Override
+    public void close() {
+        if (running != null) {
+            running.process.close();
+            running = null;
+            showPrompt();
+        }
+    }
+}

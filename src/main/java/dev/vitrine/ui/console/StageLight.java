@@ -1,0 +1,119 @@
+package dev.vitrine.ui.console;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.tools.OutputValue;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.StackPane;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/// Shows a value of a tool's output on a stage: rings around what it stands for, and a sentence.
+public final class StageLight {
+    private static final double RING_GAP = 2;
+    private static final double RING_RADIUS = 8;
+    private static final double RING_WIDTH = 2.5;
+
+    private final DrawingView stage;
+    private final StackPane over;
+    private final Label sentence = new Label();
+
+    /// @param over covers the stage; the sentence appears at its lower edge
+    public StageLight(DrawingView stage, StackPane over) {
+        this.stage = stage;
+        this.over = over;
+        sentence.setId("value-meaning");
+        sentence.getStylesheets().add(OutputPane.sheet());
+        sentence.getStyleClass().add("v-value-meaning");
+        sentence.setWrapText(true);
+        sentence.setMouseTransparent(true);
+        StackPane.setAlignment(sentence, Pos.BOTTOM_CENTER);
+        StackPane.setMargin(sentence, new Insets(0, 24, 6, 24));
+    }
+
+    /// @param value null for none
+    public void show(@Nullable OutputValue value) {
+        over.getChildren().remove(sentence);
+        if (value == null) {
+            stage.setOverlay(UnaryOperator.identity());
+        } else {
+            sentence.setText(ValueMeaning.sentence(value));
+            over.getChildren().add(sentence);
+            stage.setOverlay(drawing -> withRings(drawing, value));
+        }
+    }
+
+    private static Drawing withRings(Drawing drawing, OutputValue value) {
+        List<Shape> shapes = new ArrayList<>(drawing.shapes());
+        for (DrawnElement element : lit(value, drawing.elements())) {
+            Box ring = element.bounds().inset(-RING_GAP);
+            Tint tint = Tint.of(Ink.ACCENT);
+            shapes.add(
+                    new Shape.Plate(ring, RING_RADIUS, null, tint, RING_WIDTH, Shape.Dash.SOLID));
+        }
+        return new Drawing(drawing.width(), drawing.height(), shapes, drawing.elements());
+    }
+
+    /// The elements that a value stands for: its sign if the stage has it, otherwise its things.
+    static List<DrawnElement> lit(OutputValue value, List<DrawnElement> all) {
+        List<Subject> things = ValueMeaning.things(value);
+        Sign sign = ValueMeaning.sign(value);
+        List<DrawnElement> signs =
+                all.stream()
+                        .filter(each ->
+                                sign != null
+                                        && each.value() instanceof SignMeaning meaning
+                                        && meaning.sign() == sign
+                                        && things.stream().allMatch(meaning::isAbout))
+                        .toList();
+        return signs.isEmpty()
+                ? things.stream().flatMap(thing -> of(thing, all).stream()).distinct().toList()
+                : signs;
+    }
+
+    /// If the stage is too small to show a thing, the card or frame around it stands for it.
+    private static List<DrawnElement> of(Subject thing, List<DrawnElement> all) {
+        List<DrawnElement> found =
+                having(all, shown -> shown.equals(thing) || isPart(shown, thing));
+        if (!found.isEmpty()) {
+            return found;
+        }
+        return switch (thing) {
+            case Subject.OfReplica replica -> of(new Subject.OfNode(replica.node()), all);
+            case Subject.OfMember member -> of(new Subject.OfGroup(member.group()), all);
+            default -> found;
+        };
+    }
+
+    private static List<DrawnElement> having(List<DrawnElement> all, Predicate<Subject> isMeant) {
+        return all.stream()
+                .filter(each ->
+                        switch (each.role()) {
+                            case BROKER, REPLICA, CLIENT, GROUP, MEMBER, PARTITION ->
+                                    each.subject() != null && isMeant.test(each.subject());
+                            default -> false;
+                        })
+                .toList();
+    }
+
+    private static boolean isPart(Subject part, Subject whole) {
+        return !(whole instanceof Subject.OfNode)
+                && new SignMeaning(null, List.of(part), null, Ink.TEXT).isAbout(whole);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.vitrine.ui.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.tools.OutputReader;
+import dev.vitrine.tools.OutputValue;
+import dev.vitrine.tools.OutputValue.Field;
+import dev.vitrine.tools.ToolCommand;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.DrawnElement.Role;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+final class ValueMeaningTest {
+    private final List<DrawnElement> stage =
+            List.of(
+                    element("broker 1", Role.BROKER, new Subject.OfNode(1)),
+                    element("broker 2", Role.BROKER, new Subject.OfNode(2)),
+                    element("0 on 1", Role.REPLICA, new Subject.OfReplica("orders", 0, 1)),
+                    element("1 on 1", Role.REPLICA, new Subject.OfReplica("orders", 1, 1)),
+                    element("0 on 3", Role.REPLICA, new Subject.OfReplica("orders", 0, 3)));
+
+    private static DrawnElement element(String id, Role role, Subject thing) {
+        return new DrawnElement(id, role, "", "", "", new Box(0, 0, 1, 1), thing);
+    }
+
+    private static OutputValue value(Field field) {
+        return new OutputReader(ToolCommand.parse("topics --describe"))
+                        .read("\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2")
+                        .stream()
+                        .filter(each -> each.field() == field)
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    private List<String> lit(Field field) {
+        return StageLight.lit(value(field), stage).stream().map(DrawnElement::id).toList();
+    }
+
+    @Test
+    void valueLightsItsReplicasOrTheirBrokers() {
+        assertThat(lit(Field.TOPIC)).containsExactly("0 on 1", "1 on 1", "0 on 3");
+        assertThat(lit(Field.PARTITION)).containsExactly("0 on 1", "0 on 3");
+        assertThat(lit(Field.LEADER)).containsExactly("0 on 1");
+        assertThat(lit(Field.ISR)).containsExactly("0 on 1", "broker 2");
+    }
+
+    @Test
+    void sentenceNamesWhoIsNotInSync() {
+        assertThat(ValueMeaning.sentence(value(Field.ISR)))
+                .isEqualTo("The in-sync replicas of orders-0. Broker 3 is not in sync.");
+    }
+
+    @Test
+    void valueWithoutOthersHasASentenceAndLightsNothing() {
+        for (Field field : Field.values()) {
+            OutputValue alone = new OutputValue(0, 1, field, Map.of(field, "x"));
+            assertThat(ValueMeaning.sentence(alone)).endsWith(".").doesNotContain("%");
+            assertThat(StageLight.lit(alone, stage)).isEmpty();
+        }
+    }
+}
