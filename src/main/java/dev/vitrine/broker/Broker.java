@@ -65,7 +65,7 @@ public final class Broker implements Node {
         this.env = env;
         this.rpc = new Rpc(env, config.nodeId());
         this.connections =
-                new Connections(config.nodeId(), env, id -> image.topicName(id).orElse(""), events);
+                new Connections(config, env, id -> image.topicName(id).orElse(""), events);
         QuorumCodec codec = new QuorumCodec(config.nodeId(), config.clusterId());
         this.controller =
                 new Controller(

@@ -1,5 +1,7 @@
 package dev.vitrine.broker;
 
+import java.util.Optional;
+import dev.vitrine.env.SecondListener;
 import dev.vitrine.broker.api.ApiRequest;
 import dev.vitrine.broker.api.ApiSupport;
 import dev.vitrine.broker.api.Handler;
@@ -42,6 +44,7 @@ import java.util.function.Function;
 /// newer version the answer has version 0.
 final class Connections implements ApiRequest.Answer {
     private final int nodeId;
+    private final Optional<SecondListener> second;
     private final Environment env;
     private final Function<Uuid, String> topicName;
     private final Consumer<Event> events;
@@ -62,8 +65,9 @@ final class Connections implements ApiRequest.Answer {
 
     /// @param topicName the name of a topic by its id, empty when unknown
     Connections(
-            int nodeId, Environment env, Function<Uuid, String> topicName, Consumer<Event> events) {
-        this.nodeId = nodeId;
+            NodeConfig config, Environment env, Function<Uuid, String> topicName, Consumer<Event> events) {
+        this.nodeId = config.nodeId();
+        this.second = config.second();
         this.topicName = topicName;
         this.env = env;
         this.events = events;
@@ -186,6 +190,9 @@ final class Connections implements ApiRequest.Answer {
             return;
         }
         connection.call = null;
+        if (body != null && connection.peer.isAtSecond()) {
+            SecondAddresses.putInto(body, second.orElseThrow());
+        }
         try {
             answer(id, connection, call.request(), body);
         } catch (TextTooLong e) {

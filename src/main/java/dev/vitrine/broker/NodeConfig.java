@@ -1,5 +1,7 @@
 package dev.vitrine.broker;
 
+import java.util.Optional;
+import dev.vitrine.env.SecondListener;
 import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
@@ -26,6 +28,7 @@ import java.util.stream.Collectors;
 ///   chance: where replicas are placed, and who wins an election of the quorum
 /// @param firstProducerEpoch of a new transactional id: 0, unless a simulation wants to reach the
 ///   last epoch soon
+/// @param second the brokers' listener for clients in containers
 public record NodeConfig(
         int nodeId,
         boolean broker,
@@ -38,13 +41,14 @@ public record NodeConfig(
         String rack,
         Settings settings,
         boolean isRepeatable,
-        short firstProducerEpoch) {
+        short firstProducerEpoch,
+        Optional<SecondListener> second) {
 
     public NodeConfig {
         voters = List.copyOf(voters);
     }
 
-    /// A node whose producers begin with epoch 0, as in Kafka.
+    /// A node without a second listener, whose producers begin with epoch 0, as in Kafka.
     public NodeConfig(
             int nodeId,
             boolean broker,
@@ -69,7 +73,8 @@ public record NodeConfig(
                 rack,
                 settings,
                 isRepeatable,
-                (short) 0);
+                (short) 0,
+                Optional.empty());
     }
 
     /// The settings as in the node's properties file, with its id, roles and listeners.
@@ -77,12 +82,17 @@ public record NodeConfig(
         SortedMap<String, String> identity = new TreeMap<>();
         List<String> roles = new ArrayList<>();
         List<String> listeners = new ArrayList<>();
+        String protocols = "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT";
         if (broker) {
             roles.add("broker");
             listeners.add("PLAINTEXT://127.0.0.1:" + brokerPort);
-            identity.put(
-                    BrokerSettings.ADVERTISED_LISTENERS.name(),
-                    "PLAINTEXT://127.0.0.1:" + advertisedPort());
+            String advertised = "PLAINTEXT://127.0.0.1:" + advertisedPort();
+            if (second.isPresent()) {
+                listeners.add(SecondListener.NAME + "://127.0.0.1:" + second.get().portOf(nodeId));
+                advertised += "," + SecondListener.NAME + "://" + second.get().addressOf(nodeId);
+                protocols += "," + SecondListener.NAME + ":PLAINTEXT";
+            }
+            identity.put(BrokerSettings.ADVERTISED_LISTENERS.name(), advertised);
         }
         if (controller) {
             roles.add("controller");
@@ -94,8 +104,7 @@ public record NodeConfig(
         identity.put(BrokerSettings.LISTENERS.name(), String.join(",", listeners));
         identity.put(BrokerSettings.CONTROLLER_LISTENER_NAMES.name(), "CONTROLLER");
         identity.put(
-                BrokerSettings.LISTENER_SECURITY_PROTOCOL_MAP.name(),
-                "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+                BrokerSettings.LISTENER_SECURITY_PROTOCOL_MAP.name(), protocols);
         identity.put(
                 BrokerSettings.CONTROLLER_QUORUM_VOTERS.name(),
                 voters.stream()

@@ -1,5 +1,7 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.run.ClusterSetup;
+import picocli.CommandLine.Mixin;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.TimingPreset;
@@ -31,9 +33,6 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -52,8 +51,6 @@ import java.util.concurrent.TimeoutException;
         modelTransformer = ServeHelp.class,
         sortOptions = false)
 final class Serve implements Callable<Integer> {
-    private static final int BROKERS_DEFAULT = 3;
-
     /// How long the cluster may need until every broker is ready.
     private static final Duration READY_MAX = Duration.ofSeconds(30);
 
@@ -67,30 +64,7 @@ final class Serve implements Callable<Integer> {
     /// How long a line of standard input may be.
     private static final int LINE_CHARS_MAX = 10_000;
 
-    @Option(
-            names = "--brokers",
-            paramLabel = "N",
-            description =
-                    "The number of brokers, 1 to 9 (default: as many as --data has, otherwise 3).")
-    private @Nullable Integer brokers;
-
-    @Option(
-            names = "--port",
-            paramLabel = "P",
-            defaultValue = "19092",
-            description =
-                    "The port of the first broker; broker i listens on P+i-1 (default: 19092). With"
-                            + " 0 the system chooses.")
-    private int port;
-
-    @Option(
-            names = "--racks",
-            paramLabel = "NAME",
-            split = ",",
-            description =
-                    "The racks of the brokers (broker.rack), in order. Brokers beyond the last name"
-                            + " have no rack.")
-    private List<String> racks = List.of();
+    @Mixin private ClusterOptions options = new ClusterOptions();
 
     @Option(
             names = "--data",
@@ -99,12 +73,6 @@ final class Serve implements Callable<Integer> {
                     "The folder in which the cluster stores its data and finds it again (default: a"
                             + " temporary folder).")
     private @Nullable Path data;
-
-    @Option(
-            names = "--set",
-            paramLabel = "KEY=VALUE",
-            description = "A Kafka setting for all brokers. You can repeat this option.")
-    private Map<String, String> settings = new LinkedHashMap<>();
 
     @Option(
             names = "--record",
@@ -129,18 +97,12 @@ final class Serve implements Callable<Integer> {
             throw new CommandException("--data needs the name of a folder");
         }
         PrintWriter out = spec.commandLine().getOut();
-        ClusterConfig config =
-                (brokers == null
-                                ? ClusterConfig.ofBrokers(BROKERS_DEFAULT)
-                                : ClusterConfig.ofBrokers(brokers).withRolesAsked())
-                        .withBasePort(port)
-                        .withSettings(settings)
-                        .withRacks(racks);
+        ClusterConfig config = config(options.setup(this::config, this::warn));
         EventHub hub = new EventHub();
         try (Recorder recorder = record == null ? null : Recorder.begin(record, hub, this::warn);
                 LiveRun run =
                         LiveRun.start(
-                                Optional.ofNullable(data).map(config::withDataDir).orElse(config),
+                                config,
                                 TimingPreset.PRODUCTION,
                                 hub);
                 // The clients end cleanly even if the data is not kept.
@@ -148,8 +110,8 @@ final class Serve implements Callable<Integer> {
                 Auditor auditor = recorder == null ? null : record(recorder, run)) {
             Cluster cluster = run.cluster();
             cluster.notices().forEach(this::warn);
-            for (String name : config.settingsWithoutEffect()) {
-                warn(name + " is a Kafka setting that has no effect in Vitrine");
+            if (config.second().isPresent()) {
+                warn("clients in containers connect to " + cluster.secondBootstrap());
             }
             cluster.awaitReady(READY_MAX);
             out.println("READY bootstrap=" + cluster.bootstrap());
@@ -162,6 +124,10 @@ final class Serve implements Callable<Integer> {
         } finally {
             ended.countDown();
         }
+    }
+
+    private ClusterConfig config(ClusterSetup setup) {
+        return setup.config(TimingPreset.PRODUCTION, data);
     }
 
     /// Records everything that is not in the events: frames, record batches and the ledger.

@@ -1,5 +1,9 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.run.ClusterSetup;
+import picocli.CommandLine.Mixin;
 import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
@@ -92,6 +96,8 @@ public final class VitrineCommand implements Callable<Integer> {
             description = "Open the window with all panels and an empty cluster.")
     private boolean explores;
 
+    @Mixin private ClusterOptions cluster = new ClusterOptions();
+
     @Spec private CommandSpec spec;
 
     static final class Version implements IVersionProvider {
@@ -150,15 +156,20 @@ public final class VitrineCommand implements Callable<Integer> {
                 .execute(args);
     }
 
-    /// A subcommand would ignore a file or a folder that stands before its name.
+    /// A subcommand would ignore a file or an option that stands before its name.
     private static int execute(ParseResult parsed) {
         VitrineCommand root = parsed.commandSpec().commandLine().getCommand();
-        if (parsed.hasSubcommand() && (root.file != null || root.data != null)) {
+        Optional<String> ignored =
+                Optional.ofNullable(root.file)
+                        .map(Path::toString)
+                        .or(() -> Optional.ofNullable(root.data).map(_ -> "--data"))
+                        .or(root.cluster::given);
+        if (parsed.hasSubcommand() && ignored.isPresent()) {
             String name = parsed.subcommand().commandSpec().name();
             throw new ParameterException(
                     parsed.commandSpec().commandLine(),
                     "'%s' cannot stand before %s; vitrine %s --help shows how to use it"
-                            .formatted(root.file != null ? root.file : "--data", name, name));
+                            .formatted(ignored.get(), name, name));
         }
         return new CommandLine.RunLast().execute(parsed);
     }
@@ -172,11 +183,30 @@ public final class VitrineCommand implements Callable<Integer> {
         }
         if (data != null) {
             ClusterConfig.ofStored(data);
+            ClusterSetup setup = setup();
             checkDisplay("serve --data " + data + " runs this cluster without a window");
-            WindowLauncher.openData(data);
+            WindowLauncher.launch(StartOptions.ofData(data).with(setup));
             return 0;
         }
-        return file == null ? openFreePlay() : open(file);
+        if (cluster.given().isEmpty()) {
+            return file == null ? openFreePlay() : open(file);
+        }
+        if (file != null) {
+            throw new CommandException(
+                    "%s describes a cluster for free play, so it cannot stand beside '%s'"
+                            .formatted(cluster.given().get(), file));
+        }
+        ClusterSetup setup = setup();
+        checkDisplay("serve takes the same options and needs no window");
+        WindowLauncher.launch(StartOptions.ofFreePlay().with(setup));
+        return 0;
+    }
+
+    /// Checks the options before the window opens.
+    private ClusterSetup setup() {
+        return cluster.setup(
+                setup -> setup.forWindow().config(TimingPreset.CLASSROOM, data),
+                sentence -> spec.commandLine().getErr().println(sentence + "."));
     }
 
     private int open(Path path) {

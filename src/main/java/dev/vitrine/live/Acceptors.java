@@ -34,12 +34,18 @@ final class Acceptors {
     private long pauseEndNanos;
     private boolean saidFull;
 
+    /// The attachment of a listening socket's key.
+    ///
+    /// @param isSecond whether the socket belongs to the broker's second listener
+    record Listening(Listener listener, boolean isSecond) {}
+
     Acceptors(int nodeId, Ports.Listeners listeners, Selector selector, int connectionsMax)
             throws IOException {
         this.nodeId = nodeId;
         limit(connectionsMax);
-        register(listeners.broker(), Listener.BROKER, selector);
-        register(listeners.controller(), Listener.CONTROLLER, selector);
+        register(listeners.broker(), new Listening(Listener.BROKER, false), selector);
+        register(listeners.second(), new Listening(Listener.BROKER, true), selector);
+        register(listeners.controller(), new Listening(Listener.CONTROLLER, false), selector);
     }
 
     /// Changes how many connections the node accepts.
@@ -48,10 +54,10 @@ final class Acceptors {
         saidFull = false;
     }
 
-    private void register(List<ServerSocketChannel> channels, Listener listener, Selector selector)
+    private void register(List<ServerSocketChannel> channels, Listening listening, Selector selector)
             throws IOException {
         for (ServerSocketChannel channel : channels) {
-            keys.add(channel.register(selector, SelectionKey.OP_ACCEPT, listener));
+            keys.add(channel.register(selector, SelectionKey.OP_ACCEPT, listening));
         }
     }
 

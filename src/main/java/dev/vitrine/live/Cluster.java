@@ -139,7 +139,7 @@ public final class Cluster implements AutoCloseable {
     private ManagedNode member(int nodeId, Role role) {
         int port = config.portOf(nodeId);
         String rack = nodeId <= config.racks().size() ? config.racks().get(nodeId - 1) : "";
-        Ports ports = new Ports(role, port, PortReservation::socket);
+        Ports ports = new Ports(role, port, config.secondPortOf(nodeId), PortReservation::socket);
         return new ManagedNode(
                 nodeId,
                 role,
@@ -179,7 +179,9 @@ public final class Cluster implements AutoCloseable {
                                         Map.of(
                                                 BrokerSettings.LOG_DIRS.name(),
                                                 folder.nodeFolder(member.id).toString())),
-                        config.isRepeatable());
+                        config.isRepeatable(),
+                        (short) 0,
+                        config.second());
         LiveNode run =
                 new LiveNode(
                         described,
@@ -222,6 +224,14 @@ public final class Cluster implements AutoCloseable {
         return members.values().stream()
                 .filter(member -> member.role.isBroker())
                 .map(member -> "127.0.0.1:" + member.ports.brokerPort())
+                .collect(Collectors.joining(","));
+    }
+
+    /// The addresses of the second listener: `host.docker.internal:29092,…`; empty without one.
+    public String secondBootstrap() {
+        return members.values().stream()
+                .filter(member -> member.role.isBroker())
+                .flatMap(member -> config.second().map(it -> it.addressOf(member.id)).stream())
                 .collect(Collectors.joining(","));
     }
 

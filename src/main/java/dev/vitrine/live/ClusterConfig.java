@@ -1,5 +1,6 @@
 package dev.vitrine.live;
 
+import dev.vitrine.env.SecondListener;
 import dev.vitrine.config.BrokerChange;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Setting;
@@ -20,6 +21,8 @@ import java.util.TreeMap;
 ///   stored ones when there are fewer
 /// @param basePort the port of broker 1; broker i listens on `basePort + i - 1`. With 0 the system
 ///   chooses the ports, as it always does for controller listeners
+/// @param second the listener for clients in containers. If its port is close to `basePort`, the
+///   brokers' ports of both listeners are 100 apart
 /// @param dataDir where the data is kept; without it the cluster uses a temporary folder and
 ///   deletes it at the end
 /// @param settings Kafka's broker settings, for all nodes
@@ -29,6 +32,7 @@ public record ClusterConfig(
         List<Role> roles,
         boolean rolesAreAsked,
         int basePort,
+        Optional<SecondListener> second,
         Optional<Path> dataDir,
         Map<String, String> settings,
         List<String> racks,
@@ -38,10 +42,20 @@ public record ClusterConfig(
 
     private static final int PORT_MAX = 65_535;
 
+    /// The distance between the ports of two brokers, if consecutive ports of the two listeners
+    /// would overlap.
+    private static final int WIDE_STEP = 100;
+
     public ClusterConfig {
         roles = List.copyOf(roles);
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
         racks = List.copyOf(racks);
+        second = second.map(it -> new SecondListener(it.host(), it.firstPort(), step(basePort, it)));
+    }
+
+    private static int step(int basePort, SecondListener second) {
+        boolean isClose = Math.abs(second.firstPort() - basePort) < Cluster.NODES_MAX;
+        return basePort != 0 && isClose ? WIDE_STEP : 1;
     }
 
     /// Brokers that are also controllers, on ports that the system chooses, with Kafka's defaults.
@@ -51,7 +65,7 @@ public record ClusterConfig(
 
     /// Nodes with these roles, on ports that the system chooses, with Kafka's defaults.
     public static ClusterConfig ofRoles(List<Role> roles) {
-        return new ClusterConfig(roles, false, 0, Optional.empty(), Map.of(), List.of(), false);
+        return new ClusterConfig(roles, false, 0, Optional.empty(), Optional.empty(), Map.of(), List.of(), false);
     }
 
     /// The cluster whose data is in a folder, on ports that the system chooses, with Kafka's
@@ -66,27 +80,32 @@ public record ClusterConfig(
 
     public ClusterConfig withBasePort(int port) {
         return new ClusterConfig(
-                roles, rolesAreAsked, port, dataDir, settings, racks, isRepeatable);
+                roles, rolesAreAsked, port, second, dataDir, settings, racks, isRepeatable);
+    }
+
+    public ClusterConfig withSecondListener(Optional<SecondListener> listener) {
+        return new ClusterConfig(
+                roles, rolesAreAsked, basePort, listener, dataDir, settings, racks, isRepeatable);
     }
 
     /// With a number of nodes that the user chose.
     public ClusterConfig withRolesAsked() {
-        return new ClusterConfig(roles, true, basePort, dataDir, settings, racks, isRepeatable);
+        return new ClusterConfig(roles, true, basePort, second, dataDir, settings, racks, isRepeatable);
     }
 
     public ClusterConfig withDataDir(Path folder) {
         return new ClusterConfig(
-                roles, rolesAreAsked, basePort, Optional.of(folder), settings, racks, isRepeatable);
+                roles, rolesAreAsked, basePort, second, Optional.of(folder), settings, racks, isRepeatable);
     }
 
     public ClusterConfig withSettings(Map<String, String> changed) {
         return new ClusterConfig(
-                roles, rolesAreAsked, basePort, dataDir, changed, racks, isRepeatable);
+                roles, rolesAreAsked, basePort, second, dataDir, changed, racks, isRepeatable);
     }
 
     public ClusterConfig withRacks(List<String> named) {
         return new ClusterConfig(
-                roles, rolesAreAsked, basePort, dataDir, settings, named, isRepeatable);
+                roles, rolesAreAsked, basePort, second, dataDir, settings, named, isRepeatable);
     }
 
     /// With the same replicas and the same active controller in every run. Brokers store their high
@@ -95,11 +114,11 @@ public record ClusterConfig(
     public ClusterConfig repeatable() {
         Map<String, String> all = new TreeMap<>(settings);
         all.putIfAbsent(BrokerSettings.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS.name(), "200");
-        return new ClusterConfig(roles, rolesAreAsked, basePort, dataDir, all, racks, true);
+        return new ClusterConfig(roles, rolesAreAsked, basePort, second, dataDir, all, racks, true);
     }
 
     /// @throws ClusterException with one sentence when no cluster can start like this
-    Settings check() {
+    public Settings check() {
         if (roles.isEmpty() || roles.size() > NODES_MAX) {
             throw new ClusterException(
                     "a cluster can start with 1 to " + NODES_MAX + " nodes, not " + roles.size());
@@ -119,6 +138,7 @@ public record ClusterConfig(
                             + " nodes need ports from 1 to "
                             + PORT_MAX);
         }
+        second.ifPresent(this::check);
         try {
             Settings checked = Settings.ofBroker(settings);
             BrokerChange.checkTogether(checked);
@@ -134,15 +154,38 @@ public record ClusterConfig(
         }
     }
 
+    private void check(SecondListener listener) {
+        if (listener.firstPort() < 1) {
+            throw new ClusterException("the second listener needs a port from 1 to " + PORT_MAX);
+        }
+        if (listener.firstPort() == basePort) {
+            throw new ClusterException(
+                    "the listener for " + listener.host() + " needs another port than " + basePort);
+        }
+        portOf(roles.size());
+        secondPortOf(roles.size());
+    }
+
     /// The port of a node's broker; 0 when the system chooses.
     ///
     /// @throws ClusterException with one sentence when there is no such port
     int portOf(int nodeId) {
-        int port = basePort == 0 ? 0 : basePort + nodeId - 1;
+        int step = second.map(SecondListener::step).orElse(1);
+        return basePort == 0 ? 0 : possible(basePort, nodeId, basePort + (nodeId - 1) * step);
+    }
+
+    /// The port of a broker's second listener; 0 for none.
+    ///
+    /// @throws ClusterException with one sentence when there is no such port
+    int secondPortOf(int nodeId) {
+        return second.map(it -> possible(it.firstPort(), nodeId, it.portOf(nodeId))).orElse(0);
+    }
+
+    private static int possible(int firstPort, int nodeId, int port) {
         if (port > PORT_MAX) {
             throw new ClusterException(
                     "port "
-                            + basePort
+                            + firstPort
                             + " is not possible: broker "
                             + nodeId
                             + " would need port "

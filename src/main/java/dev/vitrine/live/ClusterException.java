@@ -2,7 +2,7 @@ package dev.vitrine.live;
 
 /// A cluster cannot start, or cannot do what a caller asked. The message is one sentence for the
 /// user.
-public final class ClusterException extends RuntimeException {
+public sealed class ClusterException extends RuntimeException permits PortInUseException {
     private static final long serialVersionUID = 1L;
 
     public ClusterException(String message) {

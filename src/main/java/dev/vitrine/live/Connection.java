@@ -126,7 +126,7 @@ final class Connection {
         this.state = outbound ? State.CONNECTING : State.OPEN;
         this.listener =
                 switch (peer) {
-                    case Peer.Inbound(Listener at, String _) -> at;
+                    case Peer.Inbound(Listener at, String _, boolean _) -> at;
                     case Peer.Outbound(int _, Listener at) -> at;
                 };
     }

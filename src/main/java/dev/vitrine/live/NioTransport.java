@@ -272,8 +272,8 @@ final class NioTransport implements Transport {
 
     private void handle(SelectionKey key) {
         try {
-            if (key.attachment() instanceof Listener listener) {
-                accept(key, listener);
+            if (key.attachment() instanceof Acceptors.Listening at) {
+                accept(key, at);
                 return;
             }
             Connection connection = (Connection) key.attachment();
@@ -294,7 +294,7 @@ final class NioTransport implements Transport {
         }
     }
 
-    private void accept(SelectionKey key, Listener listener) {
+    private void accept(SelectionKey key, Acceptors.Listening at) {
         for (int i = 0; i < ACCEPTS_MAX; i++) {
             SocketChannel channel = acceptors.next(key, connections.size());
             if (channel == null) {
@@ -307,7 +307,7 @@ final class NioTransport implements Transport {
                 Connection connection =
                         register(
                                 network.nextConnection(),
-                                new Peer.Inbound(listener, host + ":" + remote.getPort()),
+                                new Peer.Inbound(at.listener(), host + ":" + remote.getPort(), at.isSecond()),
                                 network.endAt(remote),
                                 channel,
                                 0);

@@ -32,6 +32,7 @@ final class Ports {
     private static final int BACKLOG_MAX = 128;
 
     private final Port broker;
+    private final Port second;
     private final Port controller;
 
     /// The port that the broker advertises instead of its own; its number is 0 if there is none.
@@ -41,10 +42,12 @@ final class Ports {
     private final Supplier<Socket> sockets;
 
     /// @param brokerPort 0 when the system chooses the port
+    /// @param secondPort of the broker's second listener; 0 for none
     /// @param sockets makes the sockets that reserve ports
-    Ports(Role role, int brokerPort, Supplier<Socket> sockets) {
+    Ports(Role role, int brokerPort, int secondPort, Supplier<Socket> sockets) {
         this.sockets = sockets;
         this.broker = new Port(role.isBroker(), brokerPort);
+        this.second = new Port(role.isBroker() && secondPort != 0, secondPort);
         this.controller = new Port(role.isController(), 0);
     }
 
@@ -65,9 +68,10 @@ final class Ports {
     }
 
     /// The sockets of a running node: each listener has one for each address, or none.
-    record Listeners(List<ServerSocketChannel> broker, List<ServerSocketChannel> controller) {
+    record Listeners(List<ServerSocketChannel> broker, List<ServerSocketChannel> second, List<ServerSocketChannel> controller) {
         void close() {
             closeAll(broker);
+            closeAll(second);
             closeAll(controller);
         }
     }
@@ -77,10 +81,13 @@ final class Ports {
     /// @throws ClusterException with one sentence when a port is in use
     synchronized Listeners listen() {
         List<ServerSocketChannel> atBroker = listen(broker);
+        List<ServerSocketChannel> atSecond = List.of();
         try {
-            return new Listeners(atBroker, listen(controller));
+            atSecond = listen(second);
+            return new Listeners(atBroker, atSecond, listen(controller));
         } catch (ClusterException e) {
             closeAll(atBroker);
+            closeAll(atSecond);
             throw e;
         }
     }
@@ -88,12 +95,14 @@ final class Ports {
     /// Reserves the ports while the node is down.
     synchronized void hold() {
         hold(broker);
+        hold(second);
         hold(controller);
     }
 
     /// Releases the ports.
     synchronized void free() {
         free(broker);
+        free(second);
         free(controller);
         free(wrong);
     }
@@ -162,7 +171,7 @@ final class Ports {
                 return channels;
             } catch (BindException e) {
                 if (attempt >= attemptsMax) {
-                    throw new ClusterException(whyNot(port.number, e), e);
+                    throw whyNot(port.number, e);
                 }
                 LockSupport.parkNanos(BIND_PAUSE_NANOS);
             } catch (IOException e) {
@@ -192,11 +201,11 @@ final class Ports {
         }
     }
 
-    private static String whyNot(int port, BindException e) {
+    private static ClusterException whyNot(int port, BindException e) {
         String message = String.valueOf(e.getMessage());
         return message.contains("in use")
-                ? "port " + port + " is in use"
-                : "cannot listen on port " + port + ": " + message;
+                ? new PortInUseException(port, e)
+                : new ClusterException("cannot listen on port " + port + ": " + message, e);
     }
 
     private void hold(Port port) {

@@ -3,5 +3,6 @@
 /// 1. [Run] is a [LiveRun], a running cluster with its clients, or a [RecordedRun].
 /// 2. [RunData] reads what a snapshot does not contain: [LiveData] from the nodes and clients, and
 ///    a [RecordedMoment] from the recording.
-/// 3. `action` runs actions on a live run.
+/// 3. [ClusterSetup] is the cluster that the user asks for.
+/// 4. `action` runs actions on a live run.
 package dev.vitrine.run;

@@ -1,5 +1,6 @@
 package dev.vitrine.sim;
 
+import java.util.Optional;
 import dev.vitrine.broker.NodeConfig;
 import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.Settings;
@@ -338,7 +339,8 @@ public final class Simulation {
                             "",
                             Settings.ofBroker(options.settings()),
                             false,
-                            options.transactions().firstEpoch());
+                            options.transactions().firstEpoch(),
+                            Optional.empty());
             world.add(id, new Programs.BrokerProgram(config, bug), disk(world.stream("disk", id)));
         }
     }

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.model.PortOffer;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.TimingPreset;
@@ -66,6 +67,7 @@ final class TopBar implements RunTitle {
     @FXML private Text epochWord;
     @FXML private Text controllerEpoch;
     @FXML private AddressButton bootstrap;
+    @FXML private Button kafkaPort;
     @FXML private MenuButton rest;
     @FXML private Button addBroker;
     @FXML private Button addTopic;
@@ -77,6 +79,7 @@ final class TopBar implements RunTitle {
     private final Tooltip controllerTip = new Tooltip();
     private ClusterStatus status = ClusterStatus.NOTHING;
     private boolean controllerAway;
+    private PortOffer ports = PortOffer.NONE;
     private Consumer<String> copied = _ -> {};
 
     /// Shows where the user is, again.
@@ -113,6 +116,7 @@ final class TopBar implements RunTitle {
                     PanelParts.show(epochWord, !taken);
                     PanelParts.show(controllerEpoch, !taken);
                 },
+                taken -> PanelParts.show(kafkaPort, ports.hasButton() && !taken),
                 taken ->
                         List.of(
                                         violated,
@@ -286,6 +290,19 @@ final class TopBar implements RunTitle {
         timing = () -> showTimings(used);
         timing.run();
         row.fit();
+    }
+
+    @Override
+    public void ports(PortOffer offer) {
+        ports = offer;
+        bootstrap.offer(offer);
+        row.fit();
+    }
+
+    /// @param action receives true for `localhost:9092`, and false for Vitrine's own port
+    void onPort(Consumer<Boolean> action) {
+        kafkaPort.setOnAction(event -> action.accept(true));
+        bootstrap.setOnPort(action);
     }
 
     private void showTimings(TimingPreset used) {

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.course.ClusterChoice;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action.AddBroker;
@@ -113,8 +114,9 @@ public final class VitrineWindow implements AutoCloseable {
         // The run, and what acts on it.
         LessonFocus focus =
                 new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
+        ClusterChoice choice = new ClusterChoice(options.cluster(), preferences);
         sessions =
-                new Sessions(options, view, lesson, bar, notifications, commands, current, focus);
+                new Sessions(options, choice, view, lesson, bar, notifications, commands, current, focus);
         overlays = new Overlays(sessions::playFreely, popovers);
         sessions.setDiscardQuestion(overlays::askToDiscard);
         runFiles =
@@ -139,6 +141,7 @@ public final class VitrineWindow implements AutoCloseable {
         // The lessons.
         LessonLibrary translated = options.inItsLanguage(library, preferences);
         lessons = new Lessons(translated, preferences, lesson, sessions, commands, notifications);
+        bar.onPort(kafkaPort -> lessons.leaveAfter(() -> choice.useKafkaPort(kafkaPort)));
         challenges = new Challenges(sessions, lesson, current, notifications, runFiles);
         UserLessons own = new UserLessons(lessons, travel, files, exports, commands, notifications);
         timeBar.onSaveActions(own::saveActions);

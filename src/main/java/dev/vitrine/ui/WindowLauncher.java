@@ -31,11 +31,6 @@ public final class WindowLauncher {
         launch(StartOptions.ofRun(run));
     }
 
-    /// Opens the window with a stored cluster.
-    public static void openData(Path folder) {
-        launch(StartOptions.ofData(folder));
-    }
-
     /// Opens the window with a lesson.
     ///
     /// @param lesson the lesson's file
@@ -47,7 +42,8 @@ public final class WindowLauncher {
         launch(StartOptions.ofLesson(lesson, timings, slowdown, language));
     }
 
-    private static void launch(StartOptions with) {
+    /// Opens the window with anything else.
+    public static void launch(StartOptions with) {
         opening = with;
         Application.launch(VitrineApp.class);
     }

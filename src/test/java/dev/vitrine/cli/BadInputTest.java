@@ -55,6 +55,19 @@ class BadInputTest {
                     --data src/test pom.xml                  | but not both
                     help lessons                             | 'help' cannot stand before lessons; vitrine lessons --help
                     --data=somewhere lessons                 | '--data' cannot stand before lessons
+                    --port 9092 serve                        | '--port' cannot stand before serve
+                    --port 9092 pom.xml                      | --port describes a cluster for free play
+                    --port 70000                             | port 70000 is not possible
+                    --brokers 0                              | 1 to 9 nodes, not 0
+                    --set nonsense=1                         | Unknown configuration nonsense
+                    --config nothing                         | there is no file nothing.
+                    --config src                             | --config needs a file
+                    --config pom.xml                         | pom.xml has no setting of a Kafka broker
+                    --advertise http://lab                   | --advertise needs a host name
+                    --advertise 0.0.0.0                      | --advertise needs a host name
+                    --advertise lab:0                        | the second listener needs a port
+                    --advertise lab:65535                    | port 65535 is not possible
+                    --advertise lab:19092                    | the listener for lab needs another port than 19092
                     serve extra                              | 'extra'
                     serve --nonsense                         | '--nonsense'
                     serve --brokers 0                        | 1 to 9 nodes, not 0

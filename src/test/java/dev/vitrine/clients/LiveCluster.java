@@ -120,6 +120,10 @@ public final class LiveCluster implements AutoCloseable {
                 new EventHub());
     }
 
+    static LiveCluster of(ClusterConfig config) {
+        return new LiveCluster(config);
+    }
+
     static LiveCluster ofRoles(List<Role> roles) {
         return new LiveCluster(ClusterConfig.ofRoles(roles));
     }

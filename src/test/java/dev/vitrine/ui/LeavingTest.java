@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.run.ClusterSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Action;
@@ -45,12 +46,12 @@ final class LeavingTest {
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
 
     private static Session open(Lesson lesson) {
-        return Session.open(lesson, lesson.timings(), 0, new EventHub());
+        return Session.open(lesson, lesson.timings(), ClusterSetup.DEFAULT.withPort(0), new EventHub());
     }
 
     private static Session withOrders() {
         Session session =
-                Session.open(Session.freePlay(1), TimingPreset.CLASSROOM, 0, null, new EventHub());
+                Session.open(ClusterSetup.of(1, 0), TimingPreset.CLASSROOM, null, new EventHub());
         session.awaitReady();
         session.create(new Forms.Topic("orders", 1, 1, 1));
         return session;

@@ -1,5 +1,9 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.live.FreePorts;
+import java.util.Optional;
+import dev.vitrine.env.SecondListener;
+import dev.vitrine.run.ClusterSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.TimingPreset;
@@ -10,23 +14,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /// One cluster runs at a time, however fast a person wants another.
 @Tag("slow")
 class SessionsTest {
-    /// Below those that systems give away by themselves.
-    private static final int PORT_FIRST = 21_000;
-
-    private static final int PORT_LAST = 30_000;
-
     private static final int PRESSES = 6;
 
     @Test
     void theNextClusterStartsWhenTheOneBeforeHasEndedAndHasItsPorts() throws IOException {
-        try (OpenWindow open = OpenWindow.ofThreeBrokers(threeFreePorts())) {
+        try (OpenWindow open = OpenWindow.ofThreeBrokers(FreePorts.three())) {
             Session before = open.session();
             String address = before.cluster().bootstrap();
             Fx.on(() -> {
@@ -46,16 +44,18 @@ class SessionsTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Session session =
                         Session.open(
-                                Session.freePlay(1),
+                                ClusterSetup.of(1, taken.getLocalPort()),
                                 TimingPreset.CLASSROOM,
-                                taken.getLocalPort(),
                                 null,
                                 new EventHub())) {
             session.awaitReady();
 
             assertThat(session.player()).isEmpty();
             assertThat(session.cluster().bootstrap()).doesNotEndWith(":" + taken.getLocalPort());
+            assertThat(session.hasOtherPorts()).isTrue();
             assertThat(session.remark())
+                    .startsWith("Port " + taken.getLocalPort() + " is in use by another program")
+                    .contains("end that program")
                     .endsWith(
                             "The brokers listen on other ports: "
                                     + session.cluster().bootstrap()
@@ -63,22 +63,19 @@ class SessionsTest {
         }
     }
 
-    /// Those that another process looks for at the same time are others.
-    private static int threeFreePorts() throws IOException {
-        int first = PORT_FIRST + 3 * (int) (ProcessHandle.current().pid() % 1_000);
-        for (int port = first; port < PORT_LAST; port += 3) {
-            if (isFree(port) && isFree(port + 1) && isFree(port + 2)) {
-                return port;
-            }
-        }
-        throw new AssertionError("no three free ports");
-    }
-
-    private static boolean isFree(int port) throws IOException {
-        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return true;
-        } catch (BindException e) {
-            return false;
+    @Test
+    void takenPortOfTheSecondListenerCostsOnlyThatListener() throws IOException {
+        int port = FreePorts.three();
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Session session =
+                        Session.open(
+                                ClusterSetup.of(1, port)
+                                        .withSecond(Optional.of(new SecondListener("lab.test", taken.getLocalPort()))),
+                                TimingPreset.CLASSROOM,
+                                null,
+                                new EventHub())) {
+            assertThat(session.cluster().bootstrap()).isEqualTo("127.0.0.1:" + port);
+            assertThat(session.remark()).endsWith("There is no listener for containers.");
         }
     }
 }

@@ -61,8 +61,9 @@ public final class JsonFile {
         return text;
     }
 
-    /// JSON begins with a character of ASCII. So without a byte order mark, a zero shows UTF-16.
-    private static Charset charset(byte[] bytes) {
+    /// The encoding of a text that begins with a character of ASCII, as JSON does. Without a byte
+    /// order mark, a zero shows UTF-16.
+    public static Charset charset(byte[] bytes) {
         int first = bytes.length < 2 ? -1 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
         if (first == 0xFFFE || (first & 0xFF) == 0) {
             return StandardCharsets.UTF_16LE;

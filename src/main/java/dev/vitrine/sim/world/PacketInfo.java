@@ -26,7 +26,7 @@ record PacketInfo(int apiKey, LinkEnd from, LinkEnd to, boolean toController, bo
     static PacketInfo of(ByteBuffer frame, SimSocket sender, LinkEnd to) {
         LinkEnd from = sender.machine().end();
         return switch (sender.peer()) {
-            case Peer.Inbound(Listener at, String _) ->
+            case Peer.Inbound(Listener at, String _, boolean _) ->
                     new PacketInfo(sender.servedApi(), from, to, at == Listener.CONTROLLER, true);
             case Peer.Outbound(int _, Listener at) ->
                     new PacketInfo(apiOf(frame), from, to, at == Listener.CONTROLLER, false);

@@ -21,6 +21,7 @@ public final class Notifications {
     private static final Duration TROUBLE_STAYS = Duration.seconds(8);
     private static final Duration NEWS_STAYS = Duration.seconds(3);
     private static final Duration REPORT_STAYS = Duration.seconds(12);
+    private static final Duration WARNING_STAYS = Duration.seconds(30);
 
     /// One for each node that the messages cover; only one of them is visible.
     private final List<NotificationPane> panes = new ArrayList<>();
@@ -89,6 +90,11 @@ public final class Notifications {
     /// A longer message that stays longer.
     public void report(String sentences) {
         show("", sentences, REPORT_STAYS);
+    }
+
+    /// Trouble of the user's own program, who may be looking at another window just now.
+    public void warning(String sentences) {
+        show(say("Attention:"), sentences, WARNING_STAYS);
     }
 
     private void showEverywhere(String trouble, String sentence) {

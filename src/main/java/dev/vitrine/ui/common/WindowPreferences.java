@@ -355,6 +355,15 @@ public final class WindowPreferences {
         set("language", language);
     }
 
+    /// Whether the user chose `localhost:9092` for the brokers.
+    public boolean usesKafkaPort() {
+        return kept.getProperty("port", "").equals("kafka");
+    }
+
+    public void useKafkaPort(boolean chosen) {
+        set("port", chosen ? "kafka" : "default");
+    }
+
     /// A panel is closed until the user opens it.
     public boolean isOpen(String panel) {
         return kept.getProperty(panel, "folded").equals("open");

@@ -453,7 +453,15 @@ public final class Lessons {
 
     /// Returns to free play.
     public void leave() {
-        sessions.askBeforeEnd(this::playFreely);
+        leaveAfter(() -> {});
+    }
+
+    /// The same, with a change that the new cluster needs. It runs only if the old one may end.
+    public void leaveAfter(Runnable change) {
+        sessions.askBeforeEnd(() -> {
+            change.run();
+            playFreely();
+        });
     }
 
     private void playFreely() {

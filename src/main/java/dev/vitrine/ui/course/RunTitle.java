@@ -1,5 +1,6 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.ui.model.PortOffer;
 import dev.vitrine.lesson.TimingPreset;
 
 import java.util.function.Supplier;
@@ -13,4 +14,7 @@ public interface RunTitle {
 
     /// Shows the timings in use.
     void timings(TimingPreset used);
+
+    /// Offers other ports for the brokers.
+    void ports(PortOffer offer);
 }

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.ui.model.PortOffer;
+import dev.vitrine.run.ClusterSetup;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
@@ -56,6 +58,7 @@ public final class Sessions {
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
 
     private final StartOptions options;
+    private final ClusterChoice choice;
     private final RunView view;
     private final LessonModel lessonModel;
     private final RunTitle bar;
@@ -83,6 +86,7 @@ public final class Sessions {
 
     public Sessions(
             StartOptions options,
+            ClusterChoice choice,
             RunView view,
             LessonModel lessonModel,
             RunTitle bar,
@@ -91,6 +95,7 @@ public final class Sessions {
             CurrentSession current,
             LessonFocus focus) {
         this.options = options;
+        this.choice = choice;
         this.view = view;
         this.lessonModel = lessonModel;
         this.bar = bar;
@@ -164,10 +169,11 @@ public final class Sessions {
         lessonModel.leave();
         Path data = options.data();
         bar.breadcrumb(() -> data == null ? say("Free play") : say("Cluster in %s", data));
-        Topology topology = Session.freePlay(options.brokers());
+        ClusterSetup setup = choice.setup();
+        Topology topology = setup.forWindow().topology();
         TimingPreset timings = freePlay;
         replace(
-                hub -> Session.open(topology, timings, options.basePort(), data, hub),
+                hub -> Session.open(setup, timings, data, hub),
                 null,
                 started -> {
                     if (data == null) {
@@ -257,8 +263,9 @@ public final class Sessions {
             @Nullable Origin origin,
             BiFunction<Session, LessonPlay, Audience> audience) {
         lessonModel.begin(lesson.title(), List.of());
+        ClusterSetup ports = choice.setup();
         replace(
-                hub -> Session.open(lesson, timings, options.basePort(), hub),
+                hub -> Session.open(lesson, timings, ports, hub),
                 origin,
                 started -> {
                     keepScript(started, lesson.topology(), lesson);
@@ -348,8 +355,9 @@ public final class Sessions {
     }
 
     private void replayFreePlay(SessionReplay replay, Script script, Origin origin) {
+        ClusterSetup ports = choice.setup();
         replace(
-                hub -> Session.open(replay.lesson(), script.timings(), options.basePort(), hub),
+                hub -> Session.open(replay.lesson(), script.timings(), ports, hub),
                 origin,
                 started -> {
                     keepScript(started, script.topology(), null);
@@ -435,6 +443,7 @@ public final class Sessions {
     /// @return the number of the next request
     private int leave() {
         current.replace(null);
+        bar.ports(PortOffer.NONE);
         changes = null;
         if (play != null) {
             play.leave();
@@ -461,9 +470,14 @@ public final class Sessions {
         current.replace(started);
         view.show(started.run());
         bar.timings(started.run().timings());
-        if (!started.remark().isEmpty()) {
-            notifications.info(started.remark());
-        }
+        bar.ports(choice.offer(started.cluster(), isInLesson()));
+        choice.announce(started, notifications);
+    }
+
+    /// The first screen does not count as a lesson.
+    private boolean isInLesson() {
+        return lessonModel.phaseProperty().get() != LessonModel.Phase.IDLE
+                && lessonModel.welcomeProperty().get() == null;
     }
 
     /// Ends the running cluster for good. Blocks until it has ended.

@@ -1,9 +1,9 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.run.Session;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import java.nio.file.Path;
 
 /// What the window opens with.
 ///
-/// @param basePort of broker 1; 0 lets the system choose
+/// @param cluster of free play; lessons take its ports
 /// @param lesson to start with; null for free play
 /// @param timings of that lesson; null for the lesson's own
 /// @param slowdown how many real seconds a second of the cluster takes
@@ -21,8 +21,7 @@ import java.nio.file.Path;
 ///   panels
 /// @param language for this run only; null for the one that the user chose in the window
 public record StartOptions(
-        int brokers,
-        int basePort,
+        ClusterSetup cluster,
         @Nullable Path lesson,
         @Nullable TimingPreset timings,
         int slowdown,
@@ -30,30 +29,50 @@ public record StartOptions(
         @Nullable Path data,
         boolean welcomes,
         @Nullable String language) {
+    /// With Kafka's default settings.
+    ///
+    /// @param basePort of broker 1; 0 lets the system choose
+    public StartOptions(
+            int brokers,
+            int basePort,
+            @Nullable Path lesson,
+            @Nullable TimingPreset timings,
+            int slowdown,
+            @Nullable Path run,
+            @Nullable Path data,
+            boolean welcomes,
+            @Nullable String language) {
+        this(ClusterSetup.of(brokers, basePort), lesson, timings, slowdown, run, data, welcomes, language);
+    }
+
     public static StartOptions ofWelcome() {
-        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, null, null, true, null);
+        return new StartOptions(ClusterSetup.DEFAULT, null, null, 1, null, null, true, null);
     }
 
     public static StartOptions ofFreePlay() {
-        return ofFreePlay(Session.FIRST_PORT);
+        return new StartOptions(ClusterSetup.DEFAULT, null, null, 1, null, null, false, null);
     }
 
     public static StartOptions ofFreePlay(int basePort) {
-        return new StartOptions(3, basePort, null, null, 1, null, null, false, null);
+        return ofFreePlay().with(ClusterSetup.DEFAULT.withPort(basePort));
     }
 
     public static StartOptions ofLesson(
             Path lesson, @Nullable TimingPreset timings, int slowdown, @Nullable String language) {
         return new StartOptions(
-                3, Session.FIRST_PORT, lesson, timings, slowdown, null, null, false, language);
+                ClusterSetup.DEFAULT, lesson, timings, slowdown, null, null, false, language);
     }
 
     public static StartOptions ofRun(Path run) {
-        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, run, null, false, null);
+        return new StartOptions(ClusterSetup.DEFAULT, null, null, 1, run, null, false, null);
     }
 
     public static StartOptions ofData(Path folder) {
-        return new StartOptions(3, Session.FIRST_PORT, null, null, 1, null, folder, false, null);
+        return new StartOptions(ClusterSetup.DEFAULT, null, null, 1, null, folder, false, null);
+    }
+
+    public StartOptions with(ClusterSetup other) {
+        return new StartOptions(other, lesson, timings, slowdown, run, data, welcomes, language);
     }
 
     /// The lessons in the language with which the window opens.

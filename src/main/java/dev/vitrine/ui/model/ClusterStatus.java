@@ -1,5 +1,6 @@
 package dev.vitrine.ui.model;
 
+import dev.vitrine.run.ClusterSetup;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
@@ -230,11 +231,15 @@ public record ClusterStatus(
                         .collect(Collectors.joining("\n")));
     }
 
+    /// With Kafka's port the host is `localhost`, as in the user's programs.
     private static String bootstrap(List<NodeView> nodes) {
+        boolean hasKafkaPort =
+                nodes.stream().anyMatch(node -> node.brokerPort() == ClusterSetup.KAFKA_PORT);
+        String host = hasKafkaPort ? "localhost" : HOST;
         return nodes.stream()
                 .filter(node -> node.broker() && node.brokerPort() > 0)
                 .sorted((a, b) -> Boolean.compare(b.isUp(), a.isUp()))
-                .map(node -> HOST + ":" + node.brokerPort())
+                .map(node -> host + ":" + node.brokerPort())
                 .collect(Collectors.joining(","));
     }
 
@@ -253,6 +258,6 @@ public record ClusterStatus(
 
     /// The same without the host: `:19092 +2`.
     public String portInShort() {
-        return bootstrapInShort().replaceFirst("^" + HOST, "");
+        return bootstrapInShort().replaceFirst("^[^:]+", "");
     }
 }

@@ -1,5 +1,9 @@
 package dev.vitrine.ui.panel;
 
+import javafx.scene.control.SeparatorMenuItem;
+import java.util.ArrayList;
+import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.ui.model.PortOffer;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.OperatingSystem;
@@ -17,7 +21,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The brokers' addresses. A click copies them; the menu has commands for common clients.
+/// The brokers' addresses. A click copies them; the menu has other ports, and commands for
+/// common clients.
 public final class AddressButton extends SplitMenuButton {
     /// How much of the address is shown.
     public enum Size {
@@ -34,6 +39,8 @@ public final class AddressButton extends SplitMenuButton {
 
     private final Tooltip tip = new Tooltip();
     private ClusterStatus status = ClusterStatus.NOTHING;
+    private PortOffer ports = PortOffer.NONE;
+    private Consumer<Boolean> onPort = kafkaPort -> {};
     private Size size = Size.ADDRESS;
     private Consumer<String> copy = text -> {};
     private Supplier<String> topic = () -> "";
@@ -62,6 +69,15 @@ public final class AddressButton extends SplitMenuButton {
         write();
     }
 
+    /// @param action receives true for `localhost:9092`, and false for Vitrine's own port
+    public void setOnPort(Consumer<Boolean> action) {
+        onPort = action;
+    }
+
+    public void offer(PortOffer offer) {
+        ports = offer;
+    }
+
     public void size(Size chosen) {
         size = chosen;
         write();
@@ -86,22 +102,46 @@ public final class AddressButton extends SplitMenuButton {
         setAccessibleText(starting ? does : status.bootstrap() + ". " + does);
     }
 
-    /// A menu item for each command.
+    /// A menu item for each other port, and for each command.
     public List<MenuItem> lines() {
-        return CommandLines.of(status.bootstrap(), topic.get(), OperatingSystem.current()).stream()
-                .map(this::item)
-                .toList();
+        List<MenuItem> items = new ArrayList<>();
+        if (ports.kafkaPort()) {
+            String why = say("A new cluster, where most programs look for Kafka");
+            items.add(portItem(say("Use localhost:9092"), why, true));
+        }
+        if (ports.defaultPort()) {
+            String why = say("A new cluster, which leaves port 9092 to Kafka");
+            items.add(portItem(say("Use port %s again", ClusterSetup.DEFAULT_PORT), why, false));
+        }
+        if (!ports.forContainers().isEmpty()) {
+            items.add(item(new CommandLines.Line(say("From a container"), ports.forContainers())));
+        }
+        if (!items.isEmpty()) {
+            items.add(new SeparatorMenuItem());
+        }
+        CommandLines.of(status.bootstrap(), topic.get(), OperatingSystem.current())
+                .forEach(line -> items.add(item(line)));
+        return items;
+    }
+
+    private MenuItem portItem(String what, String why, boolean kafkaPort) {
+        MenuItem item = item(what, PanelParts.label(why, Styles.MUTED), () -> onPort.accept(kafkaPort));
+        item.setId(kafkaPort ? "kafka-port" : "default-port");
+        return item;
     }
 
     private MenuItem item(CommandLines.Line line) {
-        Label what = new Label(line.what());
+        Label text = PanelParts.label(line.text(), Styles.MONO, Styles.MUTED);
+        return item(line.what(), text, () -> copy.accept(line.text()));
+    }
+
+    private static MenuItem item(String title, Label text, Runnable action) {
+        Label what = new Label(title);
         what.setMinWidth(WHAT_WIDTH);
-        Label text = new Label(line.text());
-        text.getStyleClass().addAll(Styles.MONO, Styles.MUTED);
         text.setMaxWidth(LINE_WIDTH);
         MenuItem item = new MenuItem("", new HBox(12, what, text));
         item.getStyleClass().add(PanelStyles.QUIET);
-        item.setOnAction(event -> copy.accept(line.text()));
+        item.setOnAction(event -> action.run());
         return item;
     }
 }

@@ -1,5 +1,8 @@
 package dev.vitrine.ui.run;
 
+import java.util.stream.Stream;
+import dev.vitrine.live.PortInUseException;
+import dev.vitrine.run.ClusterSetup;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
@@ -7,10 +10,8 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.Cluster;
-import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Audience;
@@ -37,7 +38,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// The window's controls of a [LiveRun], in free play or with the player of a lesson.
@@ -45,13 +45,7 @@ import java.util.stream.Collectors;
 /// Commands, and reading logs or settings, block: never call them on the JavaFX thread. A failure
 /// throws an exception whose message is a sentence for the user.
 public final class Session implements AutoCloseable {
-    /// The preferred port of broker 1, easy to remember and type.
-    public static final int FIRST_PORT = 19_092;
-
     private static final Duration READY_MAX = Duration.ofSeconds(60);
-
-    /// Kafka's default is 50. In a small cluster their events would hide all others.
-    private static final String INTERNAL_PARTITIONS = "3";
 
     private final LiveRun run;
     private final @Nullable Player player;
@@ -59,6 +53,7 @@ public final class Session implements AutoCloseable {
     private final Workload workload;
     private final Auditor auditor;
     private String remark;
+    private boolean hasOtherPorts;
     private @Nullable SessionThread thread;
     private volatile boolean replaying;
 
@@ -73,63 +68,70 @@ public final class Session implements AutoCloseable {
                 cluster.notices().stream().map(Session::sentence).collect(Collectors.joining(" "));
     }
 
-    /// The cluster of free play.
-    public static Topology freePlay(int brokers) {
-        return Topology.ofBrokers(
-                brokers,
-                Map.of(
-                        "offsets.topic.num.partitions",
-                        INTERNAL_PARTITIONS,
-                        "transaction.state.log.num.partitions",
-                        INTERNAL_PARTITIONS));
-    }
-
     /// Starts the cluster of a lesson.
     ///
-    /// @param basePort of broker 1; the system chooses ports when it is taken or 0
-    public static Session open(Lesson lesson, TimingPreset timings, int basePort, EventHub hub) {
+    /// @param ports the system chooses others when they are taken
+    public static Session open(Lesson lesson, TimingPreset timings, ClusterSetup ports, EventHub hub) {
         return onFreePorts(
-                basePort,
-                ports -> {
-                    Player player = Player.open(lesson, timings, hub, ports);
+                ports,
+                free -> {
+                    Player player = Player.open(lesson, timings, hub, free::putPortsInto);
                     return new Session(player.run(), player);
                 });
     }
 
     /// Starts a cluster for free play.
     ///
-    /// @param basePort as for a lesson
+    /// @param setup with ports as for a lesson
     /// @param data the folder of a stored cluster, which keeps its nodes; null for a new cluster
     public static Session open(
-            Topology topology,
-            TimingPreset timings,
-            int basePort,
-            @Nullable Path data,
-            EventHub hub) {
-        ClusterConfig fresh = LiveRun.config(topology, timings);
-        ClusterConfig config =
-                data == null ? fresh : ClusterConfig.ofStored(data).withSettings(fresh.settings());
+            ClusterSetup setup, TimingPreset timings, @Nullable Path data, EventHub hub) {
         return onFreePorts(
-                basePort,
-                ports -> new Session(LiveRun.start(ports.apply(config), timings, hub), null));
+                setup.forWindow(),
+                free -> new Session(LiveRun.start(free.config(timings, data), timings, hub), null));
     }
 
-    /// @param start gets a function that sets the ports in a configuration
-    private static Session onFreePorts(
-            int basePort, Function<UnaryOperator<ClusterConfig>, Session> start) {
-        try {
-            return start.apply(config -> config.withBasePort(basePort));
-        } catch (ClusterException e) {
-            if (basePort == 0) {
-                throw e;
+    /// If the cluster does not start, tries ports of the system's choice, and no second listener.
+    private static Session onFreePorts(ClusterSetup asked, Function<ClusterSetup, Session> start) {
+        ClusterSetup alone = asked.withSecond(Optional.empty());
+        List<ClusterSetup> attempts =
+                Stream.of(asked, asked.withPort(0), alone, alone.withPort(0)).distinct().toList();
+        ClusterException first = null;
+        for (ClusterSetup attempt : attempts) {
+            try {
+                Session started = start.apply(attempt);
+                if (first != null) {
+                    started.explainPorts(first, asked, attempt);
+                }
+                return started;
+            } catch (ClusterException e) {
+                if (attempt.equals(attempts.getLast())) {
+                    throw e;
+                }
+                first = first == null ? e : first;
             }
-            Session started = start.apply(config -> config);
-            started.remark =
+        }
+        throw new AssertionError("the last attempt returns or throws");
+    }
+
+    private void explainPorts(ClusterException failure, ClusterSetup asked, ClusterSetup used) {
+        remark =
+                failure instanceof PortInUseException taken
+                        ? say("Port %s is in use by another program, such as Kafka in Docker or a"
+                                + " second Vitrine.", taken.port())
+                        : sentence(String.valueOf(failure.getMessage()));
+        hasOtherPorts = asked.port().isPresent() || asked.second().isPresent();
+        if (hasOtherPorts && failure instanceof PortInUseException) {
+            remark = say("%s To use the port, end that program and start Vitrine again.", remark);
+        }
+        if (!used.second().equals(asked.second())) {
+            remark = say("%s There is no listener for containers.", remark);
+        }
+        if (used.firstPort() != asked.firstPort()) {
+            remark =
                     say(
                             "%s The brokers listen on other ports: %s.",
-                            sentence(String.valueOf(e.getMessage())),
-                            started.cluster.bootstrap().replace(",", ", "));
-            return started;
+                            remark, cluster.bootstrap().replace(",", ", "));
         }
     }
 
@@ -154,6 +156,11 @@ public final class Session implements AutoCloseable {
     /// What the user should know about the start; empty for nothing.
     public String remark() {
         return remark;
+    }
+
+    /// Whether the user chose ports that the cluster did not get. [#remark] says why.
+    public boolean hasOtherPorts() {
+        return hasOtherPorts;
     }
 
     /// Plays the lesson once, in the background.

@@ -1,0 +1,154 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.ClusterConfig;
+import java.util.function.Function;
+import java.util.ArrayList;
+import dev.vitrine.env.SecondListener;
+import dev.vitrine.run.ClusterSetup;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The options that describe a cluster. The window and `serve` share them.
+final class ClusterOptions {
+    private static final int SECOND_PORT = 29_092;
+
+    private static final Pattern ADDRESS =
+            Pattern.compile("(" + FileListeners.HOST + ")(?::(\\d{1,5}))?");
+
+    @Option(
+            names = "--brokers",
+            paramLabel = "N",
+            description =
+                    "The number of brokers, 1 to 9 (default: as many as --data has, otherwise 3).")
+    private @Nullable Integer brokers;
+
+    @Option(
+            names = "--port",
+            paramLabel = "P",
+            description =
+                    "The port of the first broker; broker i listens on P+i-1 (default: 19092). With"
+                            + " 0 the system chooses. Use 9092 for programs that expect Kafka at"
+                            + " localhost:9092.")
+    private @Nullable Integer port;
+
+    @Option(
+            names = "--advertise",
+            paramLabel = "HOST[:P]",
+            description =
+                    "Add a listener for clients in containers, such as host.docker.internal"
+                            + " (default port: 29092). It tells its clients this host name, and"
+                            + " listens on loopback addresses only.")
+    private @Nullable String advertised;
+
+    @Option(
+            names = "--racks",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "The racks of the brokers (broker.rack), in order. Brokers beyond the last name"
+                            + " have no rack.")
+    private List<String> racks = List.of();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "Kafka's server.properties, for all brokers. Its listeners give the port. The"
+                            + " other options override it.")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "A Kafka setting for all brokers. You can repeat this option.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    /// The first of these options that the user gave.
+    Optional<String> given() {
+        Map<String, Boolean> all = new LinkedHashMap<>();
+        all.put("--brokers", brokers != null);
+        all.put("--port", port != null);
+        all.put("--advertise", advertised != null);
+        all.put("--racks", !racks.isEmpty());
+        all.put("--config", config != null);
+        all.put("--set", !settings.isEmpty());
+        return all.keySet().stream().filter(all::get).findFirst();
+    }
+
+    /// @param checked gives the configuration with which a setup would start
+    /// @param warn receives sentences without a full stop, about settings that are not used
+    /// @throws CommandException if the file or an address cannot be read
+    /// @throws ClusterException if no cluster can start like this. Then nothing else is said
+    ClusterSetup setup(Function<ClusterSetup, ClusterConfig> checked, Consumer<String> warn) {
+        List<String> remarks = new ArrayList<>();
+        ClusterSetup setup = read(remarks::add);
+        ClusterConfig cluster = checked.apply(setup);
+        cluster.check();
+        remarks.forEach(warn);
+        for (String name : cluster.settingsWithoutEffect()) {
+            warn.accept(name + " is a Kafka setting that has no effect in Vitrine");
+        }
+        return setup;
+    }
+
+    private ClusterSetup read(Consumer<String> warn) {
+        ServerProperties file =
+                config == null
+                        ? ServerProperties.NONE
+                        : ServerProperties.of(
+                                config.toString(), PropertiesFile.read(config), settings.keySet());
+        Optional<SecondListener> second =
+                advertised == null ? file.second() : Optional.of(listenerAt(advertised));
+        // --port takes its port from the file's second listener, too.
+        if (advertised == null && port != null) {
+            int taken = port;
+            second = second.map(it -> it.firstPort() == taken ? moved(it, warn) : it);
+        }
+        file.remarks().forEach(warn);
+        Map<String, String> all = new TreeMap<>(file.settings());
+        all.putAll(settings);
+        return new ClusterSetup(
+                brokers == null ? OptionalInt.empty() : OptionalInt.of(brokers),
+                port == null ? file.port() : OptionalInt.of(port),
+                second,
+                racks,
+                all,
+                file.skipped());
+    }
+
+    private static SecondListener moved(SecondListener listener, Consumer<String> warn) {
+        int other = listener.firstPort() == SECOND_PORT ? ClusterSetup.DEFAULT_PORT : SECOND_PORT;
+        warn.accept(
+                "--port takes port %d, so the listener for %s has port %d"
+                        .formatted(listener.firstPort(), listener.host(), other));
+        return new SecondListener(listener.host(), other);
+    }
+
+    private static SecondListener listenerAt(String address) {
+        Matcher parts = ADDRESS.matcher(address);
+        if (!parts.matches() || FileListeners.isWildcard(parts.group(1))) {
+            throw new CommandException(
+                    "--advertise needs a host name and perhaps a port, such as"
+                            + " host.docker.internal:29092, not '"
+                            + address
+                            + "'");
+        }
+        String port = parts.group(2);
+        return new SecondListener(
+                parts.group(1), port == null ? SECOND_PORT : Integer.parseInt(port));
+    }
+}

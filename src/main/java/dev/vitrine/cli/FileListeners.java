@@ -1,0 +1,177 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.env.SecondListener;
+import dev.vitrine.run.ClusterSetup;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Chooses Vitrine's two listeners from those of a `server.properties`.
+///
+/// The first plaintext listener that advertises this computer gives the port. The first one that
+/// advertises another host becomes the second listener.
+final class FileListeners {
+    /// A host name or an IPv4 address.
+    static final String HOST = "[A-Za-z0-9][\\w.-]{0,252}";
+
+    private static final String LISTENERS = "listeners";
+    private static final String ADVERTISED = "advertised.listeners";
+    private static final String CONTROLLERS = "controller.listener.names";
+    private static final String PROTOCOLS = "listener.security.protocol.map";
+
+    /// Before Kafka 3 this setting could replace `listeners`.
+    private static final String PORT = "port";
+
+    /// The settings that this class reads.
+    static final List<String> READS = List.of(LISTENERS, ADVERTISED, CONTROLLERS, PROTOCOLS, PORT);
+
+    private static final Pattern ENTRY =
+            Pattern.compile(
+                    "([\\w-]{1,100})://(|" + HOST + "|\\[[\\p{XDigit}:.]{2,45}]):(\\d{1,5})");
+
+    private static final int PORT_MAX = 65_535;
+
+    private record Entry(String name, String host, int port) {}
+
+    private final String file;
+    private final Map<String, String> values;
+    private final List<String> remarks = new ArrayList<>();
+    private final Map<String, Entry> advertised;
+    private final Optional<Entry> first;
+    private final Optional<Entry> second;
+
+    /// @param file its name, for messages
+    /// @throws CommandException with one sentence if an entry is no listener
+    FileListeners(String file, Map<String, String> values) {
+        this.file = file;
+        this.values = values;
+        advertised = entries(ADVERTISED, values.getOrDefault(ADVERTISED, ""));
+        Map<String, Entry> all = entries(LISTENERS, values.getOrDefault(LISTENERS, ""));
+        advertised.forEach(all::putIfAbsent);
+        if (all.isEmpty()) {
+            String port = values.getOrDefault(PORT, String.valueOf(ClusterSetup.KAFKA_PORT));
+            all = entries(PORT, "PLAINTEXT://:" + port);
+        }
+        List<Entry> plain =
+                all.values().stream().filter(it -> !isController(it) && isPlain(it)).toList();
+        List<Entry> foreign = plain.stream().filter(it -> !isLocal(hostOf(it))).toList();
+        Optional<Entry> local = plain.stream().filter(it -> isLocal(hostOf(it))).findFirst();
+        // Names like host.docker.internal lead here. A file from a server names that server, and
+        // the clients on this computer must not be sent there.
+        Optional<Entry> leadsHere =
+                foreign.stream().filter(it -> hostOf(it).matches("host\\..+\\.internal")).findFirst();
+        first = local.isPresent() || leadsHere.isPresent() ? local : foreign.stream().findFirst();
+        second = leadsHere.or(() -> foreign.stream().filter(it -> !is(first, it)).findFirst());
+        all.values().forEach(this::explain);
+    }
+
+    OptionalInt port() {
+        return first.isPresent() ? OptionalInt.of(first.get().port()) : OptionalInt.empty();
+    }
+
+    Optional<SecondListener> second() {
+        return second.map(it -> new SecondListener(hostOf(it), it.port()));
+    }
+
+    /// What is skipped, in sentences without a full stop.
+    List<String> remarks() {
+        return remarks;
+    }
+
+    private void explain(Entry listener) {
+        String name = "the listener " + listener.name();
+        if (isController(listener)) {
+            remarks.add(name + " is skipped, because Vitrine chooses the controllers' ports");
+        } else if (!isPlain(listener)) {
+            remarks.add(name + " is skipped, because Vitrine has no TLS and no SASL");
+        } else if (!is(first, listener) && !is(second, listener)) {
+            remarks.add(
+                    name
+                            + " is skipped, because Vitrine has one listener for this computer and"
+                            + " one for containers");
+        } else {
+            Entry told = advertised.getOrDefault(listener.name(), listener);
+            if (is(first, listener) && !isLocal(told.host())) {
+                remarks.add(
+                        "%s advertises 127.0.0.1, not %s; --advertise adds a listener for that name"
+                                .formatted(name, told.host()));
+            }
+            if (told.port() != listener.port()) {
+                remarks.add(
+                        "%s advertises its own port, not %d".formatted(name, told.port()));
+            }
+            if (isWildcard(listener.host())) {
+                remarks.add(
+                        "%s listens on loopback addresses only, not on %s"
+                                .formatted(name, listener.host()));
+            }
+        }
+    }
+
+    private static boolean is(Optional<Entry> chosen, Entry listener) {
+        return chosen.equals(Optional.of(listener));
+    }
+
+    /// The host that a listener tells its clients.
+    private String hostOf(Entry listener) {
+        return advertised.getOrDefault(listener.name(), listener).host();
+    }
+
+    private boolean isController(Entry listener) {
+        return items(values.getOrDefault(CONTROLLERS, "CONTROLLER")).stream()
+                .anyMatch(listener.name()::equalsIgnoreCase);
+    }
+
+    private boolean isPlain(Entry listener) {
+        String prefix = listener.name() + ":";
+        String protocol =
+                items(values.getOrDefault(PROTOCOLS, "")).stream()
+                        .map(item -> item.replace(" ", "").toUpperCase(Locale.ROOT))
+                        .filter(item -> item.startsWith(prefix))
+                        .map(item -> item.substring(prefix.length()))
+                        .findFirst()
+                        .orElse(listener.name());
+        return !protocol.contains("SSL") && !protocol.contains("SASL");
+    }
+
+    /// Whether the host stands for all addresses of a computer.
+    static boolean isWildcard(String host) {
+        return host.equals("0.0.0.0") || host.equals("[::]");
+    }
+
+    private static boolean isLocal(String host) {
+        return isWildcard(host) || host.matches("(?i)|localhost|127\\.[\\d.]+|\\[::1]");
+    }
+
+    /// The listeners of a setting, by their names in upper case.
+    private Map<String, Entry> entries(String setting, String value) {
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        for (String item : items(value)) {
+            Matcher parts = ENTRY.matcher(item);
+            if (!parts.matches() || Integer.parseInt(parts.group(3)) > PORT_MAX) {
+                throw new CommandException(
+                        "%s: %s has '%s', but a listener looks like PLAINTEXT://localhost:9092"
+                                .formatted(file, setting, item));
+            }
+            String name = parts.group(1).toUpperCase(Locale.ROOT);
+            entries.putIfAbsent(
+                    name, new Entry(name, parts.group(2), Integer.parseInt(parts.group(3))));
+        }
+        return entries;
+    }
+
+    private static List<String> items(String value) {
+        return Arrays.stream(value.split(",", -1))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+}

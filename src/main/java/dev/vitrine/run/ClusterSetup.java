@@ -1,0 +1,103 @@
+package dev.vitrine.run;
+
+import dev.vitrine.env.SecondListener;
+import dev.vitrine.lesson.Lesson.Clients;
+import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.ClusterConfig;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/// The cluster that the user asks for, in the window and with `serve`. A lesson has its own
+/// brokers and settings, and takes only the ports.
+///
+/// @param brokers empty for three, or for as many as the stored data has
+/// @param port of broker 1; with 0 the system chooses; empty for the default
+/// @param second the listener for clients in containers
+/// @param racks of the brokers, in order
+/// @param settings Kafka's broker settings
+/// @param skipped the names of the settings in the user's file that are not used
+public record ClusterSetup(
+        OptionalInt brokers,
+        OptionalInt port,
+        Optional<SecondListener> second,
+        List<String> racks,
+        Map<String, String> settings,
+        List<String> skipped) {
+    /// Easy to remember, and free on a computer that runs Kafka.
+    public static final int DEFAULT_PORT = 19_092;
+
+    /// Kafka's own default, which most programs have in their code.
+    public static final int KAFKA_PORT = 9_092;
+
+    public static final ClusterSetup DEFAULT = of(OptionalInt.empty(), OptionalInt.empty());
+
+    private static final int DEFAULT_BROKERS = 3;
+
+    /// Kafka's default is 50. In a small cluster their events would hide all others.
+    private static final String INTERNAL_PARTITIONS = "3";
+
+    public ClusterSetup {
+        racks = List.copyOf(racks);
+        settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+        skipped = List.copyOf(skipped);
+    }
+
+    /// With Kafka's default settings.
+    public static ClusterSetup of(int brokers, int port) {
+        return of(OptionalInt.of(brokers), OptionalInt.of(port));
+    }
+
+    private static ClusterSetup of(OptionalInt brokers, OptionalInt port) {
+        return new ClusterSetup(brokers, port, Optional.empty(), List.of(), Map.of(), List.of());
+    }
+
+    public int firstPort() {
+        return port.orElse(DEFAULT_PORT);
+    }
+
+    public ClusterSetup withPort(int first) {
+        return new ClusterSetup(brokers, OptionalInt.of(first), second, racks, settings, skipped);
+    }
+
+    public ClusterSetup withSecond(Optional<SecondListener> listener) {
+        return new ClusterSetup(brokers, port, listener, racks, settings, skipped);
+    }
+
+    /// With small internal topics, unless the user has set their size.
+    public ClusterSetup forWindow() {
+        Map<String, String> all = new TreeMap<>(settings);
+        all.putIfAbsent("offsets.topic.num.partitions", INTERNAL_PARTITIONS);
+        all.putIfAbsent("transaction.state.log.num.partitions", INTERNAL_PARTITIONS);
+        return new ClusterSetup(brokers, port, second, racks, all, skipped);
+    }
+
+    /// The brokers, without topics and clients.
+    public Topology topology() {
+        int count = Math.max(0, brokers.orElse(DEFAULT_BROKERS));
+        return new Topology(
+                count, 0, racks, settings, List.of(), new Clients(List.of(), List.of()));
+    }
+
+    /// The user's settings override those of the timings.
+    ///
+    /// @param data the folder that keeps the cluster; null for a temporary one
+    public ClusterConfig config(TimingPreset timings, @Nullable Path data) {
+        ClusterConfig config = putPortsInto(LiveRun.config(topology(), timings));
+        ClusterConfig counted = brokers.isPresent() ? config.withRolesAsked() : config;
+        return data == null ? counted : counted.withDataDir(data);
+    }
+
+    /// Another cluster, on the ports of this one.
+    public ClusterConfig putPortsInto(ClusterConfig config) {
+        return config.withBasePort(firstPort()).withSecondListener(second);
+    }
+}

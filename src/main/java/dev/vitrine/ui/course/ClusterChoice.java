@@ -1,0 +1,93 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.live.Cluster;
+import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.model.PortOffer;
+import dev.vitrine.ui.run.Session;
+
+import java.util.List;
+import java.util.OptionalInt;
+
+/// The setup of the window's clusters: what the command line says, and the port that the user chose
+/// in the window. Only that choice is stored. On the JavaFX thread.
+public final class ClusterChoice {
+    /// Skipped settings that a message names. The terminal has all of them.
+    private static final int NAMED_MAX = 24;
+
+    private final WindowPreferences preferences;
+    private ClusterSetup setup;
+
+    /// Whether the user has changed the port since the last cluster started.
+    private boolean isChanged;
+
+    private boolean isFirstStart = true;
+
+    /// @param asked a port in it overrides the stored one
+    public ClusterChoice(ClusterSetup asked, WindowPreferences preferences) {
+        this.preferences = preferences;
+        boolean takesStored = asked.port().isEmpty() && !hasKafkaPortForContainers(asked);
+        setup =
+                takesStored && preferences.usesKafkaPort()
+                        ? asked.withPort(ClusterSetup.KAFKA_PORT)
+                        : asked;
+    }
+
+    private static boolean hasKafkaPortForContainers(ClusterSetup setup) {
+        return setup.second().filter(it -> it.firstPort() == ClusterSetup.KAFKA_PORT).isPresent();
+    }
+
+    ClusterSetup setup() {
+        return setup;
+    }
+
+    /// Chooses the port of the next cluster, and of later windows.
+    ///
+    /// @param kafkaPort false for Vitrine's own port
+    public void useKafkaPort(boolean kafkaPort) {
+        preferences.useKafkaPort(kafkaPort);
+        setup = setup.withPort(kafkaPort ? ClusterSetup.KAFKA_PORT : ClusterSetup.DEFAULT_PORT);
+        isChanged = true;
+    }
+
+    /// @param isLesson whether the cluster is that of a lesson, which a change would end
+    PortOffer offer(Cluster running, boolean isLesson) {
+        boolean offersKafkaPort =
+                running.nodes().getFirst().brokerPort() != ClusterSetup.KAFKA_PORT
+                        && !hasKafkaPortForContainers(setup);
+        return new PortOffer(
+                offersKafkaPort,
+                offersKafkaPort && !isLesson,
+                setup.port().equals(OptionalInt.of(ClusterSetup.KAFKA_PORT)),
+                running.secondBootstrap());
+    }
+
+    /// Tells the user what matters most about a cluster that has started.
+    void announce(Session started, Notifications notifications) {
+        if (started.hasOtherPorts()) {
+            notifications.warning(started.remark());
+        } else if (!started.remark().isEmpty()) {
+            notifications.info(started.remark());
+        } else if (isChanged) {
+            notifications.report(
+                    setup.firstPort() == ClusterSetup.KAFKA_PORT
+                            ? say(
+                                    "Your programs now reach this cluster at localhost:9092, also"
+                                            + " after a restart. The arrow beside the address can"
+                                            + " change that back.")
+                            : say("The brokers are back at port %s.", setup.firstPort()));
+        } else if (isFirstStart && !setup.skipped().isEmpty()) {
+            List<String> names = setup.skipped();
+            String named = String.join(", ", names.subList(0, Math.min(NAMED_MAX, names.size())));
+            notifications.report(
+                    say(
+                            "Vitrine skips these settings of your file: %s",
+                            names.size() > NAMED_MAX ? named + ", …" : named));
+        }
+        isChanged = false;
+        isFirstStart = false;
+    }
+}

@@ -1,0 +1,13 @@
+package dev.vitrine.ui.model;
+
+/// What the top bar offers beside the brokers' address.
+///
+/// @param kafkaPort whether the user can change to `localhost:9092`
+/// @param hasButton whether a button in the bar does that too, and not only the address's menu
+/// @param defaultPort whether the user can change back to Vitrine's own port
+/// @param forContainers the addresses of the second listener; empty for none
+public record PortOffer(
+        boolean kafkaPort, boolean hasButton, boolean defaultPort, String forContainers) {
+    /// While no cluster runs.
+    public static final PortOffer NONE = new PortOffer(false, false, false, "");
+}
