@@ -50,6 +50,9 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "projection.invariant.ClientInvariants",
                             "the value of acks, and the name of a topic"),
+                    Map.entry(
+                            "projection.refusal.ErrorText",
+                            "the value of cleanup.policy, and the names of internal topics"),
                     Map.entry("projection.snapshot.ClientsFold", "the prefix of hidden clients"),
                     Map.entry("projection.snapshot.ConfigResource", "the name of a resource"),
                     Map.entry("projection.snapshot.DeliveriesFold", "Kafka's name of an error"),

@@ -1,13 +1,12 @@
 package dev.vitrine.broker;
 
-import java.util.Optional;
-import dev.vitrine.env.SecondListener;
 import dev.vitrine.broker.api.ApiRequest;
 import dev.vitrine.broker.api.ApiSupport;
 import dev.vitrine.broker.api.Handler;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Peer;
+import dev.vitrine.env.SecondListener;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.wire.ErrorCodes;
@@ -32,6 +31,7 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,7 +65,10 @@ final class Connections implements ApiRequest.Answer {
 
     /// @param topicName the name of a topic by its id, empty when unknown
     Connections(
-            NodeConfig config, Environment env, Function<Uuid, String> topicName, Consumer<Event> events) {
+            NodeConfig config,
+            Environment env,
+            Function<Uuid, String> topicName,
+            Consumer<Event> events) {
         this.nodeId = config.nodeId();
         this.second = config.second();
         this.topicName = topicName;
@@ -121,12 +124,14 @@ final class Connections implements ApiRequest.Answer {
                                     .get(ApiKeys.forId(head.apiKey()))
                             : null;
             if (handler == null) {
+                nameUnserved(id, connection, head, frame);
                 reject(id, new Reason.ApiNotServed(head.apiKey()));
             } else if (handler.support().allows(head.version())) {
                 accept(id, connection, Frames.decodeRequest(frame), handler);
             } else if (handler.support().api() == ApiKeys.API_VERSIONS) {
                 answerTooNew(id, handler.support(), head);
             } else {
+                nameUnserved(id, connection, head, frame);
                 reject(
                         id,
                         new Reason.VersionNotServed(handler.support().api().name, head.version()));
@@ -138,7 +143,7 @@ final class Connections implements ApiRequest.Answer {
 
     private void accept(long id, Connection connection, Frames.Request request, Handler handler) {
         if (!connection.named) {
-            name(id, connection, request);
+            name(id, connection, request.clientId(), software(request));
         }
         RequestSummary.About about = handler.about(request.body(), topicName);
         events.accept(
@@ -163,14 +168,24 @@ final class Connections implements ApiRequest.Answer {
         handler.handle(call);
     }
 
-    private void name(long id, Connection connection, Frames.Request request) {
+    /// An old client's first request may be one that is not served. Its header still has the name.
+    private void nameUnserved(long id, Connection connection, Frames.Head head, ByteBuffer frame) {
+        String clientId = ApiKeys.hasId(head.apiKey()) ? Frames.clientIdOf(frame) : "";
+        if (!connection.named && !clientId.isEmpty()) {
+            name(id, connection, clientId, "");
+        }
+    }
+
+    private static String software(Frames.Request request) {
+        return request.body() instanceof ApiVersionsRequestData versions
+                ? versions.clientSoftwareName() + " " + versions.clientSoftwareVersion()
+                : "";
+    }
+
+    private void name(long id, Connection connection, @Nullable String clientId, String software) {
         connection.named = true;
-        connection.clientId = request.clientId() == null ? "" : request.clientId();
+        connection.clientId = clientId == null ? "" : clientId;
         connection.fromNode = Rpc.Peers.nodeOf(connection.clientId);
-        String software =
-                request.body() instanceof ApiVersionsRequestData versions
-                        ? versions.clientSoftwareName() + " " + versions.clientSoftwareVersion()
-                        : "";
         events.accept(
                 new Event.ClientConnected(
                         nodeId,
@@ -213,6 +228,22 @@ final class Connections implements ApiRequest.Answer {
             bytes = frame.remaining();
             env.transport().send(id, frame);
         }
+        emitAnswered(
+                id,
+                connection,
+                request,
+                body,
+                bytes,
+                body == null ? Errors.NONE : ErrorCodes.first(body));
+    }
+
+    private void emitAnswered(
+            long id,
+            Connection connection,
+            Frames.Request request,
+            @Nullable ApiMessage body,
+            int bytes,
+            Errors error) {
         events.accept(
                 new Event.ResponseSent(
                         nodeId,
@@ -224,8 +255,8 @@ final class Connections implements ApiRequest.Answer {
                         request.correlationId(),
                         bytes,
                         body == null ? 0 : RequestSummary.recordBytes(body),
-                        records(request, body),
-                        (body == null ? Errors.NONE : ErrorCodes.first(body)).name()));
+                        body == null && error != Errors.NONE ? 0 : records(request, body),
+                        error.name()));
     }
 
     private static int records(Frames.Request request, @Nullable ApiMessage response) {
@@ -237,6 +268,10 @@ final class Connections implements ApiRequest.Answer {
 
     @Override
     public void closeConnection(ApiRequest call) {
+        Connection connection = open.get(call.connection());
+        if (connection != null && call.refusal() != Errors.NONE) {
+            emitAnswered(call.connection(), connection, call.request(), null, 0, call.refusal());
+        }
         env.transport().close(call.connection());
     }
 

@@ -1,13 +1,13 @@
 package dev.vitrine.broker;
 
-import java.util.Optional;
-import dev.vitrine.env.SecondListener;
 import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
+import dev.vitrine.env.SecondListener;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -103,8 +103,7 @@ public record NodeConfig(
         identity.put(BrokerSettings.PROCESS_ROLES.name(), String.join(",", roles));
         identity.put(BrokerSettings.LISTENERS.name(), String.join(",", listeners));
         identity.put(BrokerSettings.CONTROLLER_LISTENER_NAMES.name(), "CONTROLLER");
-        identity.put(
-                BrokerSettings.LISTENER_SECURITY_PROTOCOL_MAP.name(), protocols);
+        identity.put(BrokerSettings.LISTENER_SECURITY_PROTOCOL_MAP.name(), protocols);
         identity.put(
                 BrokerSettings.CONTROLLER_QUORUM_VOTERS.name(),
                 voters.stream()

@@ -1,10 +1,8 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.live.ClusterException;
-import dev.vitrine.live.ClusterConfig;
-import java.util.function.Function;
-import java.util.ArrayList;
 import dev.vitrine.env.SecondListener;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.ClusterException;
 import dev.vitrine.run.ClusterSetup;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -67,7 +67,9 @@ final class FileListeners {
         // Names like host.docker.internal lead here. A file from a server names that server, and
         // the clients on this computer must not be sent there.
         Optional<Entry> leadsHere =
-                foreign.stream().filter(it -> hostOf(it).matches("host\\..+\\.internal")).findFirst();
+                foreign.stream()
+                        .filter(it -> hostOf(it).matches("host\\..+\\.internal"))
+                        .findFirst();
         first = local.isPresent() || leadsHere.isPresent() ? local : foreign.stream().findFirst();
         second = leadsHere.or(() -> foreign.stream().filter(it -> !is(first, it)).findFirst());
         all.values().forEach(this::explain);
@@ -105,8 +107,7 @@ final class FileListeners {
                                 .formatted(name, told.host()));
             }
             if (told.port() != listener.port()) {
-                remarks.add(
-                        "%s advertises its own port, not %d".formatted(name, told.port()));
+                remarks.add("%s advertises its own port, not %d".formatted(name, told.port()));
             }
             if (isWildcard(listener.host())) {
                 remarks.add(

@@ -1,6 +1,7 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.lesson.json.JsonFile;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;

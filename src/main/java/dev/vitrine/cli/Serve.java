@@ -1,7 +1,5 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.run.ClusterSetup;
-import picocli.CommandLine.Mixin;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.TimingPreset;
@@ -11,7 +9,10 @@ import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.DilatableClock;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.live.Subscription;
+import dev.vitrine.projection.refusal.RefusalsFold;
 import dev.vitrine.recording.Recorder;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.workload.Auditor;
@@ -21,6 +22,7 @@ import dev.vitrine.workload.WorkloadException;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -42,7 +44,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// A cluster without a window: prints `READY bootstrap=…` once it serves, then carries out the
-/// actions it reads from standard input, one a line, and answers each on a line.
+/// actions it reads from standard input, one a line, and answers each on a line. Standard error
+/// says what the brokers refuse.
 ///
 /// The end of standard input is not the end of the cluster; `quit` and SIGTERM are.
 @Command(
@@ -60,6 +63,12 @@ final class Serve implements Callable<Integer> {
 
     /// How long the process may wait for the cluster to stop.
     private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
+
+    /// How often the events are searched for refusals.
+    private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+
+    /// Events that may wait for that. Beyond this, requests and their refusals are dropped.
+    private static final int EVENTS_MAX = 50_000;
 
     /// How long a line of standard input may be.
     private static final int LINE_CHARS_MAX = 10_000;
@@ -99,12 +108,10 @@ final class Serve implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         ClusterConfig config = config(options.setup(this::config, this::warn));
         EventHub hub = new EventHub();
-        try (Recorder recorder = record == null ? null : Recorder.begin(record, hub, this::warn);
-                LiveRun run =
-                        LiveRun.start(
-                                config,
-                                TimingPreset.PRODUCTION,
-                                hub);
+        try (Subscription events = hub.open(EVENTS_MAX);
+                Recorder recorder =
+                        record == null ? null : Recorder.begin(record, hub, this::warn);
+                LiveRun run = LiveRun.start(config, TimingPreset.PRODUCTION, hub);
                 // The clients end cleanly even if the data is not kept.
                 Workload clients = run.workload();
                 Auditor auditor = recorder == null ? null : record(recorder, run)) {
@@ -119,10 +126,19 @@ final class Serve implements Callable<Integer> {
                     .name("actions")
                     .start(() -> readActions(run.executor(), cluster.clock(), out));
             Runtime.getRuntime().addShutdownHook(new Thread(this::quit, "vitrine-quit"));
-            quit.await();
+            reportRefusalsUntilQuit(events);
             return 0;
         } finally {
             ended.countDown();
+        }
+    }
+
+    private void reportRefusalsUntilQuit(Subscription events) throws InterruptedException {
+        RefusalsFold refusals = new RefusalsFold();
+        boolean quits = false;
+        while (!quits) {
+            quits = quit.await(LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+            events.drain(event -> refusals.apply(event, found -> warn(found.text().toString())));
         }
     }
 

@@ -58,7 +58,9 @@ record ServerProperties(
             String file, SortedMap<String, String> values, Set<String> overridden) {
         if (!values.isEmpty() && values.keySet().stream().noneMatch(ServerProperties::isKafkas)) {
             throw new CommandException(
-                    file + " has no setting of a Kafka broker, such as listeners=PLAINTEXT://:9092");
+                    file
+                            + " has no setting of a Kafka broker, such as"
+                            + " listeners=PLAINTEXT://:9092");
         }
         Map<String, String> used = new TreeMap<>();
         Map<Skip, List<String>> skipped = new EnumMap<>(Skip.class);

@@ -1,9 +1,6 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.run.ClusterSetup;
-import picocli.CommandLine.Mixin;
 import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
@@ -12,7 +9,9 @@ import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.recording.RecordingException;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.BuildInfo;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;

@@ -54,7 +54,8 @@ final class Acceptors {
         saidFull = false;
     }
 
-    private void register(List<ServerSocketChannel> channels, Listening listening, Selector selector)
+    private void register(
+            List<ServerSocketChannel> channels, Listening listening, Selector selector)
             throws IOException {
         for (ServerSocketChannel channel : channels) {
             keys.add(channel.register(selector, SelectionKey.OP_ACCEPT, listening));

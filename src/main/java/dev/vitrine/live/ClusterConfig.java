@@ -1,10 +1,10 @@
 package dev.vitrine.live;
 
-import dev.vitrine.env.SecondListener;
 import dev.vitrine.config.BrokerChange;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Setting;
 import dev.vitrine.config.Settings;
+import dev.vitrine.env.SecondListener;
 
 import java.nio.file.Path;
 import java.util.Collections;
@@ -50,7 +50,8 @@ public record ClusterConfig(
         roles = List.copyOf(roles);
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
         racks = List.copyOf(racks);
-        second = second.map(it -> new SecondListener(it.host(), it.firstPort(), step(basePort, it)));
+        second =
+                second.map(it -> new SecondListener(it.host(), it.firstPort(), step(basePort, it)));
     }
 
     private static int step(int basePort, SecondListener second) {
@@ -65,7 +66,8 @@ public record ClusterConfig(
 
     /// Nodes with these roles, on ports that the system chooses, with Kafka's defaults.
     public static ClusterConfig ofRoles(List<Role> roles) {
-        return new ClusterConfig(roles, false, 0, Optional.empty(), Optional.empty(), Map.of(), List.of(), false);
+        return new ClusterConfig(
+                roles, false, 0, Optional.empty(), Optional.empty(), Map.of(), List.of(), false);
     }
 
     /// The cluster whose data is in a folder, on ports that the system chooses, with Kafka's
@@ -90,12 +92,20 @@ public record ClusterConfig(
 
     /// With a number of nodes that the user chose.
     public ClusterConfig withRolesAsked() {
-        return new ClusterConfig(roles, true, basePort, second, dataDir, settings, racks, isRepeatable);
+        return new ClusterConfig(
+                roles, true, basePort, second, dataDir, settings, racks, isRepeatable);
     }
 
     public ClusterConfig withDataDir(Path folder) {
         return new ClusterConfig(
-                roles, rolesAreAsked, basePort, second, Optional.of(folder), settings, racks, isRepeatable);
+                roles,
+                rolesAreAsked,
+                basePort,
+                second,
+                Optional.of(folder),
+                settings,
+                racks,
+                isRepeatable);
     }
 
     public ClusterConfig withSettings(Map<String, String> changed) {

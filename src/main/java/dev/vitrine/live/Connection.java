@@ -7,6 +7,7 @@ import dev.vitrine.fault.Links;
 import dev.vitrine.fault.Route;
 import dev.vitrine.live.Gate.Conditions;
 import dev.vitrine.live.Gate.FrameInfo;
+import dev.vitrine.wire.Frames;
 
 import org.jspecify.annotations.Nullable;
 
@@ -147,10 +148,20 @@ final class Connection {
         if (!hasBroughtFrame && first != null) {
             hasBroughtFrame = true;
             if (isClients()) {
-                remote = LinkEnd.ofClient(FrameTap.clientIdOf(first));
+                remote = LinkEnd.ofClient(Frames.clientIdOf(first));
                 isHidden = FrameTap.isHidden(first);
             }
         }
+    }
+
+    /// The client id in a first frame that is too large, if that is a produce request. Otherwise
+    /// empty: the node has the id already, or the bytes have none.
+    ///
+    /// @param rest the bytes after the frame's length
+    String clientIdOfRejected(ByteBuffer rest) {
+        boolean isProduce =
+                rest.remaining() >= Short.BYTES && rest.getShort(rest.position()) == PRODUCE;
+        return isClients() && !hasBroughtFrame && isProduce ? Frames.clientIdOf(rest) : "";
     }
 
     /// Whether this end applies the faults of the link.
@@ -312,7 +323,7 @@ final class Connection {
     /// The client that waits here, from its first unread request; empty when there is none.
     String clientId() {
         ByteBuffer next = in.peek();
-        return next == null ? "" : FrameTap.clientIdOf(next);
+        return next == null ? "" : Frames.clientIdOf(next);
     }
 
     /// Whether the node has received everything that will ever arrive.

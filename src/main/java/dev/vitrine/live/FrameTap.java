@@ -1,6 +1,7 @@
 package dev.vitrine.live;
 
 import dev.vitrine.live.CapturedBytes.Frame;
+import dev.vitrine.wire.Frames;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +17,7 @@ final class FrameTap {
     /// The prefix of the client ids of Vitrine's own observers, which are not shown.
     private static final byte[] HIDDEN_PREFIX = "vitrine.".getBytes(StandardCharsets.UTF_8);
 
-    /// Where the client id begins in every version of the header that has one, after its length.
-    private static final int CLIENT_ID_AT = 10;
-
     private static final int CORRELATION_ID_AT = 4;
-
-    /// The most characters that are read of a client id.
-    private static final int CLIENT_ID_BYTES_MAX = 255;
 
     private final ArrayDeque<Frame> frames = new ArrayDeque<>();
     private int bytes;
@@ -69,7 +64,7 @@ final class FrameTap {
 
     /// Whether a request comes from one of Vitrine's own observers.
     static boolean isHidden(ByteBuffer frame) {
-        int from = frame.position() + CLIENT_ID_AT;
+        int from = frame.position() + Frames.CLIENT_ID_AT;
         if (frame.limit() - from < HIDDEN_PREFIX.length) {
             return false;
         }
@@ -79,18 +74,6 @@ final class FrameTap {
             }
         }
         return true;
-    }
-
-    /// The client id in a request; empty when it has none.
-    static String clientIdOf(ByteBuffer frame) {
-        int lengthAt = frame.position() + CLIENT_ID_AT - Short.BYTES;
-        if (frame.limit() - lengthAt < Short.BYTES) {
-            return "";
-        }
-        int room = Math.min(CLIENT_ID_BYTES_MAX, frame.limit() - lengthAt - Short.BYTES);
-        byte[] id = new byte[Math.clamp(frame.getShort(lengthAt), 0, room)];
-        frame.get(lengthAt + Short.BYTES, id);
-        return new String(id, StandardCharsets.UTF_8);
     }
 
     private void keep(

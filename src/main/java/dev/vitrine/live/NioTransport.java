@@ -307,7 +307,10 @@ final class NioTransport implements Transport {
                 Connection connection =
                         register(
                                 network.nextConnection(),
-                                new Peer.Inbound(at.listener(), host + ":" + remote.getPort(), at.isSecond()),
+                                new Peer.Inbound(
+                                        at.listener(),
+                                        host + ":" + remote.getPort(),
+                                        at.isSecond()),
                                 network.endAt(remote),
                                 channel,
                                 0);
@@ -367,7 +370,7 @@ final class NioTransport implements Transport {
                 connection.accept(chunk.flip());
             }
         } catch (FrameReader.Rejected e) {
-            reject(connection, e.why());
+            rejectFrame(connection, e.why());
             return;
         } catch (IOException e) {
             // The other end has reset the connection.
@@ -494,6 +497,21 @@ final class NioTransport implements Transport {
             Connection largest = ConnectionMemory.largest(connections.values());
             reject(largest, new Reason.MemoryExhausted(largest.countedBytes));
         }
+    }
+
+    /// The node never gets the frame. If it is the first, only the transport can name its client.
+    private void rejectFrame(Connection connection, Reason why) {
+        String client = connection.clientIdOfRejected(chunk);
+        if (client.isEmpty() || !(connection.peer instanceof Peer.Inbound from)) {
+            reject(connection, why);
+            return;
+        }
+        long nowMs = clock.nowMs();
+        events.accept(
+                new Event.ClientConnected(
+                        nodeId, nowMs, connection.id, Event.OUTSIDE, client, "", from.address()));
+        reject(connection, why);
+        events.accept(new Event.ClientDisconnected(nodeId, nowMs, connection.id));
     }
 
     /// Closes a connection because of what it received, or what it does not read.

@@ -68,7 +68,10 @@ final class Ports {
     }
 
     /// The sockets of a running node: each listener has one for each address, or none.
-    record Listeners(List<ServerSocketChannel> broker, List<ServerSocketChannel> second, List<ServerSocketChannel> controller) {
+    record Listeners(
+            List<ServerSocketChannel> broker,
+            List<ServerSocketChannel> second,
+            List<ServerSocketChannel> controller) {
         void close() {
             closeAll(broker);
             closeAll(second);

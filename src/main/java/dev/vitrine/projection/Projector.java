@@ -1,9 +1,10 @@
 package dev.vitrine.projection;
 
 import dev.vitrine.event.Event;
-import dev.vitrine.event.ReasonText;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.projection.refusal.Refusal;
+import dev.vitrine.projection.refusal.RefusalsFold;
 import dev.vitrine.projection.snapshot.ActivityLog;
 import dev.vitrine.projection.snapshot.ClientMetadataFold;
 import dev.vitrine.projection.snapshot.ClientNames;
@@ -53,6 +54,8 @@ public final class Projector implements Copyable {
     private final TransactionsFold transactions = new TransactionsFold(activity);
     private final DiagnosticsFold diagnostics = new DiagnosticsFold(topics, groups);
     private final ClientMetadataFold clientMetadata = new ClientMetadataFold(topics, groups);
+    private final RefusalsFold refusals = new RefusalsFold();
+    private @Nullable Refusal newestRefusal;
     private long atMs;
     private long events;
 
@@ -65,6 +68,7 @@ public final class Projector implements Copyable {
             fold(event);
         }
         names.timePassed(atMs);
+        refusals.apply(event, this::refused);
         groups.timePassed(atMs);
         clients.timePassed(atMs);
         uses.timePassed(atMs);
@@ -215,14 +219,7 @@ public final class Projector implements Copyable {
                 }
                 traffic.movedOn(e).ifPresent(deliveries::lost);
             }
-            case Event.FrameRefused e ->
-                    activity.emit(
-                            e.atMs(),
-                            Severity.WARNING,
-                            new Subject.OfNode(e.node()),
-                            Message.of(
-                                    "%s closed a connection: %s",
-                                    nodes.text(e.node()), ReasonText.message(e.why())));
+            case Event.FrameRefused e -> {}
             case Event.ClientStarted e -> {
                 clients.started(e);
                 deliveries.started(e);
@@ -252,6 +249,22 @@ public final class Projector implements Copyable {
                 clients.recordsLost(e);
             }
         }
+    }
+
+    private void refused(Refusal refusal) {
+        newestRefusal = refusal;
+        String connected = names.nameOf(refusal.node(), refusal.connection());
+        String card = connected.isEmpty() ? refusal.client() : connected;
+        activity.emit(
+                refusal.atMs(),
+                Severity.WARNING,
+                card.isEmpty() ? new Subject.OfNode(refusal.node()) : new Subject.OfClient(card),
+                refusal.text());
+    }
+
+    /// The last refusal that the activity list got; null before the first.
+    public @Nullable Refusal newestRefusal() {
+        return newestRefusal;
     }
 
     /// An invariant that was violated; null while all hold. Cheap enough to ask after each event.

@@ -4,5 +4,5 @@
 /// events give the same snapshot, so the live view and any moment of the past use the same code.
 /// The packages below it, in reading order: `snapshot` (the cluster's state), `incident` (trouble
 /// that a person should look at), `cause` (why something changed), `invariant` (what must always
-/// hold) and `metric` (Kafka's metrics).
+/// hold), `metric` (Kafka's metrics) and `refusal` (what outside clients are refused).
 package dev.vitrine.projection;

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/// The cluster that the user asks for, in the window and with `serve`. A lesson has its own
-/// brokers and settings, and takes only the ports.
+/// The cluster that the user asks for, in the window and with `serve`. A lesson has its own brokers
+/// and settings, and takes only the ports.
 ///
 /// @param brokers empty for three, or for as many as the stored data has
 /// @param port of broker 1; with 0 the system chooses; empty for the default

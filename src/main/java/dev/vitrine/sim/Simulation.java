@@ -1,6 +1,5 @@
 package dev.vitrine.sim;
 
-import java.util.Optional;
 import dev.vitrine.broker.NodeConfig;
 import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.Settings;
@@ -35,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.model.PortOffer;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.TimingPreset;
@@ -8,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.course.RunTitle;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.model.PortOffer;
 import dev.vitrine.ui.panel.AddressButton;
 import dev.vitrine.ui.panel.AddressButton.Size;
 import dev.vitrine.ui.panel.Chip;

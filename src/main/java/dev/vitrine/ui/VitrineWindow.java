@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.course.ClusterChoice;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action.AddBroker;
@@ -21,6 +20,7 @@ import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.course.Challenges;
+import dev.vitrine.ui.course.ClusterChoice;
 import dev.vitrine.ui.course.FirstRun;
 import dev.vitrine.ui.course.LessonFocus;
 import dev.vitrine.ui.course.LessonLayout;
@@ -116,7 +116,16 @@ public final class VitrineWindow implements AutoCloseable {
                 new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
         ClusterChoice choice = new ClusterChoice(options.cluster(), preferences);
         sessions =
-                new Sessions(options, choice, view, lesson, bar, notifications, commands, current, focus);
+                new Sessions(
+                        options,
+                        choice,
+                        view,
+                        lesson,
+                        bar,
+                        notifications,
+                        commands,
+                        current,
+                        focus);
         overlays = new Overlays(sessions::playFreely, popovers);
         sessions.setDiscardQuestion(overlays::askToDiscard);
         runFiles =

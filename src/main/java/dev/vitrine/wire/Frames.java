@@ -14,10 +14,17 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /// Decodes frames into messages and encodes messages into frames. A frame is a header and a body,
 /// without the length prefix that the transport adds.
 public final class Frames {
+    /// Where the client id begins in every version of the header that has one, after its length.
+    public static final int CLIENT_ID_AT = 10;
+
+    /// The most bytes that [#clientIdOf] reads.
+    private static final int CLIENT_ID_BYTES_MAX = 255;
+
     private Frames() {}
 
     /// A decoded request.
@@ -47,6 +54,18 @@ public final class Frames {
         }
         int at = frame.position();
         return new Head(frame.getShort(at), frame.getShort(at + 2), frame.getInt(at + 4));
+    }
+
+    /// The client id in a request, also in one that cannot be decoded; empty when it has none.
+    public static String clientIdOf(ByteBuffer frame) {
+        int lengthAt = frame.position() + CLIENT_ID_AT - Short.BYTES;
+        if (frame.limit() - lengthAt < Short.BYTES) {
+            return "";
+        }
+        int room = Math.min(CLIENT_ID_BYTES_MAX, frame.limit() - lengthAt - Short.BYTES);
+        byte[] id = new byte[Math.clamp(frame.getShort(lengthAt), 0, room)];
+        frame.get(lengthAt + Short.BYTES, id);
+        return new String(id, StandardCharsets.UTF_8);
     }
 
     /// Decodes a request. The body may share memory with the frame. Bytes after the body are

@@ -100,7 +100,15 @@ class ClusterOptionsTest {
     void optionsOverrideTheFile() throws IOException {
         String file = file(KRAFT + "num.partitions=many");
         ClusterSetup setup =
-                setup("--port", "7000", "--set", "num.partitions=2", "--set", "num.io.threads=1", "--config", file);
+                setup(
+                        "--port",
+                        "7000",
+                        "--set",
+                        "num.partitions=2",
+                        "--set",
+                        "num.io.threads=1",
+                        "--config",
+                        file);
 
         assertThat(setup.port()).hasValue(7000);
         assertThat(setup.settings()).containsEntry("num.partitions", "2");
@@ -200,7 +208,8 @@ class ClusterOptionsTest {
                 bytes[random.nextInt(bytes.length)] = signs[random.nextInt(signs.length)];
             }
             try {
-                ServerProperties file = ServerProperties.of("f", PropertiesFile.parse("f", bytes), Set.of());
+                ServerProperties file =
+                        ServerProperties.of("f", PropertiesFile.parse("f", bytes), Set.of());
                 assertThat(file.port().orElse(0)).isBetween(0, 65_535);
                 read++;
             } catch (CommandException e) {

@@ -3,7 +3,9 @@ package dev.vitrine.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.vitrine.event.Event;
 import dev.vitrine.live.NodeStatus;
+import dev.vitrine.live.Subscription;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.wire.Frames;
 
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -70,6 +73,7 @@ class BadFramesTest {
     @Test
     void whatIsNoRequestEndsItsConnectionAndNoOther() throws Exception {
         byte[] good = metadata();
+        Subscription events = kafka.cluster.hub().open(1 << 20);
         Map<String, byte[]> bad = new LinkedHashMap<>();
         for (int length :
                 new int[] {Integer.MAX_VALUE, Integer.MIN_VALUE, -1, 104_857_601, 0x16030100}) {
@@ -96,13 +100,66 @@ class BadFramesTest {
             }
             othersAreServed();
         }
-        kafka.until(
-                "every refusal is told",
-                now ->
-                        now.activity().stream()
-                                        .filter(line -> line.text().contains("closed a connection"))
-                                        .count()
-                                >= bad.size());
+        List<Event> all = new ArrayList<>();
+        events.drain(all::add);
+        assertThat(all).filteredOn(Event.FrameRefused.class::isInstance).hasSize(bad.size());
+        assertThat(kafka.now().activity())
+                .map(line -> line.text())
+                .filteredOn(text -> text.contains("closed a connection"))
+                .doesNotHaveDuplicates()
+                .anyMatch(text -> text.contains("TLS"))
+                .anyMatch(text -> text.contains("HTTP"))
+                .anyMatch(text -> text.contains("socket.request.max.bytes=104857600"))
+                .anyMatch(text -> text.contains("version 0 of Produce is too old"));
+    }
+
+    @Test
+    void clientWhoseFirstFrameIsRefusedIsNamed() throws Exception {
+        for (String name : List.of("old", "big")) {
+            byte[] produce =
+                    ByteBuffer.allocate(13)
+                            .putInt(2)
+                            .putInt(1)
+                            .putShort((short) 3)
+                            .put(name.getBytes(StandardCharsets.UTF_8))
+                            .array();
+            try (RawClient client = new RawClient(port)) {
+                int length = name.equals("old") ? produce.length : 200_000_000;
+                assertThat(client.send(RawClient.withLength(length, produce)).answer()).isEmpty();
+            }
+        }
+
+        assertThat(kafka.now().activity())
+                .anyMatch(
+                        line -> line.text().contains("client old: version 2 of Produce is too old"))
+                .anyMatch(
+                        line -> line.text().contains("client big: its request of 200000000 bytes"));
+    }
+
+    @Test
+    void recordThatIsTooLargeIsReportedEvenWithoutAnAnswer() {
+        for (String acks : List.of("0", "1")) {
+            try (KafkaProducer<String, String> camera =
+                    kafka.producer(
+                            "client.id",
+                            "camera-" + acks,
+                            "acks",
+                            acks,
+                            "max.request.size",
+                            5_000_000)) {
+                camera.send(new ProducerRecord<>("orders", "x".repeat(2_000_000)), (_, _) -> {});
+            }
+            kafka.await(
+                    "the refusal is told",
+                    now ->
+                            now.activity().stream()
+                                    .anyMatch(line ->
+                                            line.text()
+                                                    .matches(
+                                                            ".*camera-"
+                                                                    + acks
+                                                                    + ".*MESSAGE_TOO_LARGE.*max.message.bytes=1048588.*")));
+        }
     }
 
     @Test

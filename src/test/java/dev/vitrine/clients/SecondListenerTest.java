@@ -42,7 +42,8 @@ class SecondListenerTest {
     void answersHaveTheAddressesOfTheirListener() throws Exception {
         SecondListener second = new SecondListener("lab.test", FreePorts.three());
         try (LiveCluster kafka =
-                LiveCluster.of(ClusterConfig.ofBrokers(2).withSecondListener(Optional.of(second)))) {
+                LiveCluster.of(
+                        ClusterConfig.ofBrokers(2).withSecondListener(Optional.of(second)))) {
             kafka.createTopic("orders", 1, 1);
             LiveCluster.committed(kafka, "kitchen");
             kafka.heardEverywhere();
@@ -54,18 +55,34 @@ class SecondListenerTest {
             assertThat(brokers(port)).containsExactlyInAnyOrderElementsOf(both);
             assertThat(brokers(kafka.now().node(1).brokerPort()))
                     .containsExactlyInAnyOrder(kafka.cluster.bootstrap().split(","));
-            var cluster = (DescribeClusterResponseData) ask(port, 2, new DescribeClusterRequestData());
+            var cluster =
+                    (DescribeClusterResponseData) ask(port, 2, new DescribeClusterRequestData());
             assertThat(cluster.brokers()).map(it -> it.host() + ":" + it.port()).isEqualTo(both);
 
-            var one = (FindCoordinatorResponseData) ask(port, 3, new FindCoordinatorRequestData().setKey("kitchen"));
+            var one =
+                    (FindCoordinatorResponseData)
+                            ask(port, 3, new FindCoordinatorRequestData().setKey("kitchen"));
             assertThat(one.host() + ":" + one.port()).isEqualTo(second.addressOf(one.nodeId()));
-            var many = (FindCoordinatorResponseData) ask(port, 4, new FindCoordinatorRequestData().setCoordinatorKeys(List.of("kitchen")));
-            assertThat(many.coordinators()).map(it -> it.host() + ":" + it.port()).containsExactly(second.addressOf(one.nodeId()));
+            var many =
+                    (FindCoordinatorResponseData)
+                            ask(
+                                    port,
+                                    4,
+                                    new FindCoordinatorRequestData()
+                                            .setCoordinatorKeys(List.of("kitchen")));
+            assertThat(many.coordinators())
+                    .map(it -> it.host() + ":" + it.port())
+                    .containsExactly(second.addressOf(one.nodeId()));
 
             var produced = (ProduceResponseData) ask(port, 10, produce());
-            assertThat(produced.nodeEndpoints()).map(it -> it.host() + ":" + it.port()).containsExactly(second.addressOf(leader));
-            var fetched = (FetchResponseData) ask(port, 16, fetch(kafka.describe("orders").topicId()));
-            assertThat(fetched.nodeEndpoints()).map(it -> it.host() + ":" + it.port()).containsExactly(second.addressOf(leader));
+            assertThat(produced.nodeEndpoints())
+                    .map(it -> it.host() + ":" + it.port())
+                    .containsExactly(second.addressOf(leader));
+            var fetched =
+                    (FetchResponseData) ask(port, 16, fetch(kafka.describe("orders").topicId()));
+            assertThat(fetched.nodeEndpoints())
+                    .map(it -> it.host() + ":" + it.port())
+                    .containsExactly(second.addressOf(leader));
 
             kafka.cluster.kill(other, false);
             kafka.cluster.restart(other);
@@ -80,16 +97,25 @@ class SecondListenerTest {
     }
 
     private static ProduceRequestData produce() {
-        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]));
+        MemoryRecords records =
+                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]));
         ProduceRequestData request = new ProduceRequestData().setAcks((short) 1);
         request.topicData()
-                .add(new TopicProduceData().setName("orders").setPartitionData(List.of(new PartitionProduceData().setRecords(records))));
+                .add(
+                        new TopicProduceData()
+                                .setName("orders")
+                                .setPartitionData(
+                                        List.of(new PartitionProduceData().setRecords(records))));
         return request;
     }
 
     private static FetchRequestData fetch(Uuid topic) {
         return new FetchRequestData()
-                .setTopics(List.of(new FetchTopic().setTopicId(topic).setPartitions(List.of(new FetchPartition()))));
+                .setTopics(
+                        List.of(
+                                new FetchTopic()
+                                        .setTopicId(topic)
+                                        .setPartitions(List.of(new FetchPartition()))));
     }
 
     private static ApiMessage ask(int port, int version, ApiMessage request) throws IOException {

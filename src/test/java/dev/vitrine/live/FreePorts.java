@@ -1,10 +1,10 @@
 package dev.vitrine.live;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Finds ports for a cluster that cannot let the system choose them.
 public final class FreePorts {
@@ -18,9 +18,16 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /// The first of three consecutive ports. Those that another process looks for at the same time are others.
+    /// The first of three consecutive ports. Those that another process looks for at the same time
+    /// are others.
     public static int three() throws IOException {
-        int first = PORT_FIRST + 3 * (int) ((ProcessHandle.current().pid() + 97L * SEARCHES.getAndIncrement()) % 1_000);
+        int first =
+                PORT_FIRST
+                        + 3
+                                * (int)
+                                        ((ProcessHandle.current().pid()
+                                                        + 97L * SEARCHES.getAndIncrement())
+                                                % 1_000);
         for (int port = first; port < PORT_LAST; port += 3) {
             if (isFree(port) && isFree(port + 1) && isFree(port + 2)) {
                 return port;

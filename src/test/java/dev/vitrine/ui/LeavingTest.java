@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.run.ClusterSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Action;
@@ -11,6 +10,7 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Audience;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.workload.ConsumerPlan;
@@ -46,7 +46,8 @@ final class LeavingTest {
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
 
     private static Session open(Lesson lesson) {
-        return Session.open(lesson, lesson.timings(), ClusterSetup.DEFAULT.withPort(0), new EventHub());
+        return Session.open(
+                lesson, lesson.timings(), ClusterSetup.DEFAULT.withPort(0), new EventHub());
     }
 
     private static Session withOrders() {

@@ -1,13 +1,12 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.live.FreePorts;
-import java.util.Optional;
-import dev.vitrine.env.SecondListener;
-import dev.vitrine.run.ClusterSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.env.SecondListener;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.live.FreePorts;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.run.Session;
 
 import org.junit.jupiter.api.Tag;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.Optional;
 
 /// One cluster runs at a time, however fast a person wants another.
 @Tag("slow")
@@ -70,7 +70,10 @@ class SessionsTest {
                 Session session =
                         Session.open(
                                 ClusterSetup.of(1, port)
-                                        .withSecond(Optional.of(new SecondListener("lab.test", taken.getLocalPort()))),
+                                        .withSecond(
+                                                Optional.of(
+                                                        new SecondListener(
+                                                                "lab.test", taken.getLocalPort()))),
                                 TimingPreset.CLASSROOM,
                                 null,
                                 new EventHub())) {

@@ -4,6 +4,7 @@ import dev.vitrine.env.Invariant;
 import dev.vitrine.wire.Frames;
 
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /// One request on its way through a node, from its frame to the frame of its answer.
@@ -22,6 +23,7 @@ public final class ApiRequest {
     private final String address;
     private final Answer answer;
     private boolean answered;
+    private Errors refusal = Errors.NONE;
     private Runnable whenAbandoned = () -> {};
 
     /// @param address where the client connected from, `127.0.0.1:43210`
@@ -75,6 +77,17 @@ public final class ApiRequest {
                 !answered, "a call is answered once", request.api(), request.correlationId());
         answered = true;
         answer.closeConnection(this);
+    }
+
+    /// The same for a request that has no answer and failed for good. Only an event has the error.
+    public void closeConnection(Errors why) {
+        refusal = why;
+        closeConnection();
+    }
+
+    /// The error for which the connection is closed; `NONE` if there is none to report.
+    public Errors refusal() {
+        return refusal;
     }
 
     /// Sets the action to run if the client disconnects before the answer.

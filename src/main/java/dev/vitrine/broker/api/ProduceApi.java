@@ -7,6 +7,7 @@ import dev.vitrine.replica.Replicas;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
@@ -293,10 +294,20 @@ public final class ProduceApi implements Handler {
             } else if (failed) {
                 // A request with acks=0 has no answer. Kafka closes the connection instead, so that
                 // the producer looks for the leader again.
-                call.closeConnection();
+                call.closeConnection(lastingError());
             } else {
                 call.replyNothing();
             }
+        }
+
+        /// The first error that a new attempt would get again; `NONE` if there is none.
+        private Errors lastingError() {
+            return slots.values().stream()
+                    .map(slot -> Errors.forCode(slot.response.errorCode()))
+                    .filter(it ->
+                            it != Errors.NONE && !(it.exception() instanceof RetriableException))
+                    .findFirst()
+                    .orElse(Errors.NONE);
         }
 
         void fill(Slot slot, ProduceResult result) {

@@ -1,7 +1,7 @@
 package dev.vitrine.ui.course;
 
-import dev.vitrine.ui.model.PortOffer;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.ui.model.PortOffer;
 
 import java.util.function.Supplier;
 

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.course;
 
-import dev.vitrine.ui.model.PortOffer;
-import dev.vitrine.run.ClusterSetup;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
@@ -12,14 +10,17 @@ import dev.vitrine.player.Audience;
 import dev.vitrine.player.StepSkip;
 import dev.vitrine.player.replay.ReplayAudience;
 import dev.vitrine.player.replay.SessionReplay;
+import dev.vitrine.projection.refusal.Refusal;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.PortOffer;
 import dev.vitrine.ui.run.Branch;
 import dev.vitrine.ui.run.Branch.Origin;
 import dev.vitrine.ui.run.Branch.Script;
@@ -105,6 +106,7 @@ public final class Sessions {
         this.travel = view.travel();
         this.focus = focus;
         view.stage().setOnPick(this::picked);
+        view.setOnRefusal(this::refused);
     }
 
     /// @param lessonLayout shows lessons
@@ -472,6 +474,13 @@ public final class Sessions {
         bar.timings(started.run().timings());
         bar.ports(choice.offer(started.cluster(), isInLesson()));
         choice.announce(started, notifications);
+    }
+
+    /// A lesson explains its own refusals.
+    private void refused(Refusal refusal) {
+        if (!isInLesson()) {
+            notifications.warning(Session.sentence(say(refusal.text())));
+        }
     }
 
     /// The first screen does not count as a lesson.

@@ -1,8 +1,8 @@
 package dev.vitrine.ui.course;
 
-import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.common.WindowPreferences;
 
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,15 @@ public record StartOptions(
             @Nullable Path data,
             boolean welcomes,
             @Nullable String language) {
-        this(ClusterSetup.of(brokers, basePort), lesson, timings, slowdown, run, data, welcomes, language);
+        this(
+                ClusterSetup.of(brokers, basePort),
+                lesson,
+                timings,
+                slowdown,
+                run,
+                data,
+                welcomes,
+                language);
     }
 
     public static StartOptions ofWelcome() {

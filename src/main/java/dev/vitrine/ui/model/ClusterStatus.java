@@ -1,6 +1,5 @@
 package dev.vitrine.ui.model;
 
-import dev.vitrine.run.ClusterSetup;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
@@ -10,6 +9,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.draw.NumberFormats;
 
 import java.util.List;

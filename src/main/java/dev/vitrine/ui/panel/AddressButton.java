@@ -1,28 +1,28 @@
 package dev.vitrine.ui.panel;
 
-import javafx.scene.control.SeparatorMenuItem;
-import java.util.ArrayList;
-import dev.vitrine.run.ClusterSetup;
-import dev.vitrine.ui.model.PortOffer;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.OperatingSystem;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.CommandLines;
+import dev.vitrine.ui.model.PortOffer;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.SplitMenuButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The brokers' addresses. A click copies them; the menu has other ports, and commands for
-/// common clients.
+/// The brokers' addresses. A click copies them; the menu has other ports, and commands for common
+/// clients.
 public final class AddressButton extends SplitMenuButton {
     /// How much of the address is shown.
     public enum Size {
@@ -125,7 +125,8 @@ public final class AddressButton extends SplitMenuButton {
     }
 
     private MenuItem portItem(String what, String why, boolean kafkaPort) {
-        MenuItem item = item(what, PanelParts.label(why, Styles.MUTED), () -> onPort.accept(kafkaPort));
+        MenuItem item =
+                item(what, PanelParts.label(why, Styles.MUTED), () -> onPort.accept(kafkaPort));
         item.setId(kafkaPort ? "kafka-port" : "default-port");
         return item;
     }

@@ -5,6 +5,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.projection.Projector;
+import dev.vitrine.projection.refusal.Refusal;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.RecordedMoment;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 
@@ -39,6 +41,7 @@ final class Pulse extends AnimationTimer {
     private final LongConsumer frame;
     private final TimeTravel travel;
     private final Runnable ticked;
+    private Consumer<Refusal> onRefusal = _ -> {};
     private Projector projector = new Projector();
     private @Nullable Subscription subscription;
     private @Nullable Clock clock;
@@ -90,6 +93,10 @@ final class Pulse extends AnimationTimer {
     /// @param clock the engine's
     void follow(Clock clock) {
         this.clock = clock;
+    }
+
+    void setOnRefusal(Consumer<Refusal> action) {
+        onRefusal = action;
     }
 
     void detach() {
@@ -165,6 +172,7 @@ final class Pulse extends AnimationTimer {
         projector.inOrder(isWhole);
         travel.inOrder(isWhole);
         dropped = from.dropped();
+        Refusal before = projector.newestRefusal();
         for (Event event : news) {
             projector.apply(event);
             travel.add(event);
@@ -175,6 +183,10 @@ final class Pulse extends AnimationTimer {
             }
         }
         news.clear();
+        Refusal newest = projector.newestRefusal();
+        if (newest != null && !newest.equals(before)) {
+            onRefusal.accept(newest);
+        }
     }
 
     /// Whether a request is from one node to another.

@@ -3,6 +3,7 @@ package dev.vitrine.ui.run;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.projection.refusal.Refusal;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.recording.Recording;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Shows one run, live or recorded, with its own stage, selection and time. It only reads the run.
 /// A scene can have several views. All methods are for the JavaFX thread.
@@ -75,6 +77,11 @@ public final class RunView implements AutoCloseable {
 
     public void setListener(Listener listener) {
         this.listener = listener;
+    }
+
+    /// @param action receives the newest refusal of a live run, at most once a frame
+    public void setOnRefusal(Consumer<Refusal> action) {
+        pulse.setOnRefusal(action);
     }
 
     /// The node to put into a scene.

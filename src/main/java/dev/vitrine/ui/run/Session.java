@@ -1,8 +1,5 @@
 package dev.vitrine.ui.run;
 
-import java.util.stream.Stream;
-import dev.vitrine.live.PortInUseException;
-import dev.vitrine.run.ClusterSetup;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
@@ -14,9 +11,11 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.live.PortInUseException;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.workload.Administrator;
@@ -33,12 +32,12 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The window's controls of a [LiveRun], in free play or with the player of a lesson.
 ///
@@ -71,7 +70,8 @@ public final class Session implements AutoCloseable {
     /// Starts the cluster of a lesson.
     ///
     /// @param ports the system chooses others when they are taken
-    public static Session open(Lesson lesson, TimingPreset timings, ClusterSetup ports, EventHub hub) {
+    public static Session open(
+            Lesson lesson, TimingPreset timings, ClusterSetup ports, EventHub hub) {
         return onFreePorts(
                 ports,
                 free -> {
@@ -117,8 +117,10 @@ public final class Session implements AutoCloseable {
     private void explainPorts(ClusterException failure, ClusterSetup asked, ClusterSetup used) {
         remark =
                 failure instanceof PortInUseException taken
-                        ? say("Port %s is in use by another program, such as Kafka in Docker or a"
-                                + " second Vitrine.", taken.port())
+                        ? say(
+                                "Port %s is in use by another program, such as Kafka in Docker or a"
+                                        + " second Vitrine.",
+                                taken.port())
                         : sentence(String.valueOf(failure.getMessage()));
         hasOtherPorts = asked.port().isPresent() || asked.second().isPresent();
         if (hasOtherPorts && failure instanceof PortInUseException) {
@@ -135,7 +137,8 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    private static String sentence(String message) {
+    /// With a capital letter and a full stop.
+    public static String sentence(String message) {
         String text = Character.toUpperCase(message.charAt(0)) + message.substring(1);
         return text.endsWith(".") ? text : text + ".";
     }

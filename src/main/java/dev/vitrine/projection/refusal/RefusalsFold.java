@@ -1,0 +1,183 @@
+package dev.vitrine.projection.refusal;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.event.Reason;
+import dev.vitrine.projection.snapshot.ClientsFold;
+import dev.vitrine.projection.snapshot.Copyable;
+import dev.vitrine.projection.snapshot.SnapshotLimits;
+import dev.vitrine.text.Message;
+
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/// Finds refusals in the events, once for each client and cause. Errors of the app's own clients
+/// are left out: their cards show them, and lessons cause them on purpose.
+public final class RefusalsFold implements Copyable {
+    /// Causes, and clients of the app, that are remembered. Then the oldest is forgotten.
+    static final int REMEMBERED_MAX = 1_000;
+
+    /// How long a topic may take to appear after a client has asked about it. The first answer is
+    /// an error even if the broker creates the topic, or the client does.
+    static final long CREATION_MS_MAX = 2_000;
+
+    private static final Map<String, Errors> ERRORS =
+            Arrays.stream(Errors.values()).collect(Collectors.toMap(Errors::name, it -> it));
+
+    private record Wire(int node, long connection) {}
+
+    /// @param kind the template of the explanation, or the error about a missing topic
+    /// @param about the topic or the group; empty for none
+    private record Cause(String client, String kind, String about) {}
+
+    private final KnownCluster cluster = new KnownCluster();
+    private final SequencedSet<String> ofApp = new LinkedHashSet<>();
+    private final SequencedSet<Cause> said = new LinkedHashSet<>();
+    private final Map<Wire, String> clientIds = new HashMap<>();
+
+    /// A connection has one open request at a time.
+    private final Map<Wire, Event.RequestReceived> asked = new HashMap<>();
+
+    /// The answers that a topic does not exist, oldest first.
+    private final SequencedMap<Cause, Event.ResponseSent> missing = new LinkedHashMap<>();
+
+    /// @param found receives each refusal that is new
+    public void apply(Event event, Consumer<Refusal> found) {
+        switch (event) {
+            case Event.RequestReceived e -> received(e);
+            case Event.ResponseSent e -> answered(e, found);
+            case Event.FrameRefused e -> closed(e, found);
+            case Event.ClientStarted e -> remember(ofApp, e.client());
+            case Event.ClientConnected e -> {
+                if (clientIds.size() < SnapshotLimits.CONNECTIONS_MAX) {
+                    clientIds.put(new Wire(e.node(), e.connection()), e.clientId());
+                }
+            }
+            case Event.ClientDisconnected e -> {
+                clientIds.remove(new Wire(e.node(), e.connection()));
+                asked.remove(new Wire(e.node(), e.connection()));
+            }
+            case Event.NodeEnded e -> {
+                clientIds.keySet().removeIf(wire -> wire.node() == e.node());
+                asked.keySet().removeIf(wire -> wire.node() == e.node());
+            }
+            case Event.TopicCreated e -> {
+                cluster.apply(e);
+                missing.keySet().removeIf(cause -> cause.about().equals(e.topic()));
+            }
+            default -> cluster.apply(event);
+        }
+        while (!missing.isEmpty()
+                && event.atMs() - missing.firstEntry().getValue().atMs() >= CREATION_MS_MAX) {
+            Map.Entry<Cause, Event.ResponseSent> due = missing.pollFirstEntry();
+            Message why = ErrorText.ofMissing(cluster, due.getKey().about());
+            refused(due.getKey(), due.getValue(), event.atMs(), why, found);
+        }
+    }
+
+    private void received(Event.RequestReceived request) {
+        if (request.fromNode() == Event.OUTSIDE
+                && !ofApp.contains(request.clientId())
+                && !ClientsFold.isHidden(request.clientId())
+                && asked.size() < SnapshotLimits.CONNECTIONS_MAX) {
+            asked.put(new Wire(request.node(), request.connection()), request);
+        }
+    }
+
+    private void answered(Event.ResponseSent answer, Consumer<Refusal> found) {
+        if (asked.isEmpty()) {
+            return;
+        }
+        Event.RequestReceived request = asked.remove(new Wire(answer.node(), answer.connection()));
+        Errors error = ERRORS.getOrDefault(answer.error(), Errors.NONE);
+        if (request == null
+                || request.correlationId() != answer.correlationId()
+                || error == Errors.NONE) {
+            return;
+        }
+        ErrorText text = new ErrorText(cluster, request);
+        List<String> topics = text.topicNames();
+        if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+            topics.stream()
+                    .filter(topic -> !cluster.exists(topic))
+                    .findFirst()
+                    .ifPresent(topic -> awaitCreation(answer, topic));
+        } else if (error == Errors.COORDINATOR_NOT_AVAILABLE && text.is(ApiKeys.FIND_COORDINATOR)) {
+            String topic =
+                    request.group().isEmpty()
+                            ? Topic.TRANSACTION_STATE_TOPIC_NAME
+                            : Topic.GROUP_METADATA_TOPIC_NAME;
+            if (cluster.whyNotCreated(topic).isPresent()) {
+                awaitCreation(answer, topic);
+            }
+        } else {
+            Message why = text.of(error);
+            if (!why.isEmpty()) {
+                String about = topics.size() == 1 ? topics.getFirst() : request.group();
+                Cause cause = new Cause(answer.clientId(), why.template(), about);
+                refused(cause, answer, answer.atMs(), why, found);
+            }
+        }
+    }
+
+    private void awaitCreation(Event.ResponseSent answer, String topic) {
+        Cause cause = new Cause(answer.clientId(), answer.error(), topic);
+        if (!said.contains(cause) && missing.size() < REMEMBERED_MAX) {
+            missing.putIfAbsent(cause, answer);
+        }
+    }
+
+    private void refused(
+            Cause cause,
+            Event.ResponseSent answer,
+            long atMs,
+            Message why,
+            Consumer<Refusal> found) {
+        if (remember(said, cause)) {
+            Message text =
+                    Message.of(
+                            answer.bytes() == 0
+                                    ? "broker %s closed a connection of %s (acks=0) after %s: %s"
+                                    : "broker %s refused %s with %s: %s",
+                            answer.node(),
+                            Names.client(cause.client()),
+                            answer.error(),
+                            why);
+            found.accept(
+                    new Refusal(atMs, answer.node(), answer.connection(), cause.client(), text));
+        }
+    }
+
+    private void closed(Event.FrameRefused event, Consumer<Refusal> found) {
+        String client = clientIds.getOrDefault(new Wire(event.node(), event.connection()), "");
+        Message why = ClosingText.of(event.why());
+        String about = event.why() instanceof Reason.VersionNotServed old ? old.api() : "";
+        if (remember(said, new Cause(client, why.template(), about))) {
+            Message text =
+                    Message.of(
+                            "broker %s closed a connection of %s: %s",
+                            event.node(), Names.client(client), why);
+            found.accept(new Refusal(event.atMs(), event.node(), event.connection(), client, text));
+        }
+    }
+
+    /// @return whether it is new
+    private static <T> boolean remember(SequencedSet<T> all, T one) {
+        boolean isNew = all.add(one);
+        if (all.size() > REMEMBERED_MAX) {
+            all.removeFirst();
+        }
+        return isNew;
+    }
+}
