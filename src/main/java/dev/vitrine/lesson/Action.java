@@ -10,6 +10,7 @@ import dev.vitrine.tools.LessonOptions;
 import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
@@ -194,6 +195,17 @@ public sealed interface Action {
         @Override
         public String text() {
             return producer + " deletes " + key;
+        }
+    }
+
+    /// Sends one record as it is written, and waits until it is stored.
+    record SendRecord(HandRecord record) implements Administrative {
+        @Override
+        public String text() {
+            int partition = record.partition();
+            return "send a record to "
+                    + record.topic()
+                    + (partition == LessonProducer.AS_PLANNED ? "" : "-" + partition);
         }
     }
 

@@ -79,6 +79,7 @@ final class ActionEffects {
                                 && (unclean || view.leader() == view.preferredLeader()));
             }
             case Action.SetOffsets(NewOffsets offsets) -> Effect.of(isCommitted(offsets, now));
+            case Action.SendRecord _ -> Effect.INVISIBLE;
             case Action.Configure configure -> Effect.of(isSet(configure, now));
             case Action.StartProducer(var plan) ->
                     Effect.of(isLike(plan, workload.producerPlan(plan.name())));

@@ -214,6 +214,7 @@ final class StudentTurn {
             case Action.Elect(var id, boolean _) -> ofPartition(id);
             case Action.Unawaited(var request) -> subject(request);
             case Action.Configure _,
+                    Action.SendRecord _,
                     Action.Send _,
                     Action.DeleteKey _,
                     Action.OfProgram _,

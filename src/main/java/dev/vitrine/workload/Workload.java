@@ -33,6 +33,7 @@ public final class Workload implements AutoCloseable {
     private final Ledger ledger = new Ledger();
     private final ConsumerHistory history = new ConsumerHistory();
     private final Administrator administrator;
+    private final HandSender hand;
 
     /// Identifies this run's records. The data folder may contain those of an earlier run.
     private final String run;
@@ -55,6 +56,7 @@ public final class Workload implements AutoCloseable {
         this.clock = clock;
         this.events = events;
         this.administrator = new Administrator(bootstrap, clock);
+        this.hand = new HandSender(bootstrap, clock);
         this.run = Long.toString(clock.nowMs(), BASE_36);
     }
 
@@ -343,6 +345,11 @@ public final class Workload implements AutoCloseable {
         producers.values().forEach(LessonProducer::timeSkipped);
         consumers.values().forEach(LessonConsumer::timeSkipped);
         administrator.timeSkipped();
+        hand.timeSkipped();
+    }
+
+    public HandSender hand() {
+        return hand;
     }
 
     public Administrator administrator() {
@@ -381,6 +388,7 @@ public final class Workload implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         administrator.close();
+        hand.close();
         synchronized (auditLock) {
             auditsEnded = true;
             if (audit != null) {

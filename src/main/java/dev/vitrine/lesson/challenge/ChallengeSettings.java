@@ -256,6 +256,7 @@ public final class ChallengeSettings {
                     Action.DeleteTopic _,
                     Action.Elect _,
                     Action.SetOffsets _,
+                    Action.SendRecord _,
                     Action.Unawaited _,
                     Action.CrashClient _,
                     Action.PauseClient _,

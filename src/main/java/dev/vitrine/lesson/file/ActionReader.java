@@ -19,6 +19,7 @@ import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
+import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
@@ -309,6 +310,7 @@ public final class ActionReader {
                         delete.existingName("producer", "producer", symbols.producers()),
                         delete.existingName("key", "key", symbols.keys()));
             }
+            case "sendRecord" -> sendRecord(fields.part(kind));
             case "beginTransaction" -> transact(fields, TransactionCall.BEGIN);
             case "commitTransaction" -> transact(fields, TransactionCall.COMMIT);
             case "abortTransaction" -> transact(fields, TransactionCall.ABORT);
@@ -398,6 +400,22 @@ public final class ActionReader {
         return new Action.Send(producer, records, fields.integer("partition"), key, value);
     }
 
+    private Action sendRecord(SchemaFields fields) {
+        String topic = existingTopic(fields, "topic");
+        int partitions = symbols.partitions().getOrDefault(topic, 1);
+        return new Action.SendRecord(
+                new HandRecord(
+                        topic,
+                        fields.integerUpTo("partition", partitions - 1),
+                        fields.textOrNull("key"),
+                        fields.textOrNull("value"),
+                        fields.parts("headers", ActionReader::header)));
+    }
+
+    private static HandRecord.Header header(SchemaFields fields) {
+        return new HandRecord.Header(fields.text("name"), fields.textOrNull("value"));
+    }
+
     private Action configure(SchemaFields fields) {
         Owner owner =
                 switch (fields.chosen()) {
@@ -413,7 +431,7 @@ public final class ActionReader {
                     }
                 };
         String setting = fields.setting(settings(owner));
-        String value = fields.has("value") ? fields.text("value") : null;
+        String value = fields.textOrNull("value");
         if (value != null) {
             fields.check("setting", () -> check(owner, Map.of(setting, value)));
         }

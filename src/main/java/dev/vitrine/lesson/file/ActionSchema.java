@@ -20,6 +20,7 @@ import dev.vitrine.lesson.file.ObjectSchema.Kind.Text;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.TransactionCall;
@@ -227,6 +228,33 @@ public final class ActionSchema {
                             new Bool(),
                             "The lesson goes on if the tool ends with an error."));
 
+    static final ObjectSchema HEADER =
+            object(
+                    "header",
+                    "a header",
+                    required("name", new Text(), "The name of the header."),
+                    field("value", new Scalar(), "Its value. Without it the value is null."));
+
+    static final ObjectSchema SEND_RECORD =
+            object(
+                    "sendRecord",
+                    "a record",
+                    required("topic", new Text(), "The topic that gets the record."),
+                    field(
+                            "partition",
+                            PARTITION,
+                            "Its partition. Default: the key decides, and records without a key go"
+                                    + " to the partitions in turn."),
+                    field("key", new Scalar(), "The key. Without it the record has none."),
+                    field(
+                            "value",
+                            new Scalar(),
+                            "The whole value. Without it the record is a tombstone."),
+                    field(
+                            "headers",
+                            new Items(new Part(HEADER), 1, HandRecord.HEADERS_MAX),
+                            "The headers, in order."));
+
     static final ObjectSchema CONFIGURE =
             choice(
                     "configure",
@@ -330,6 +358,11 @@ public final class ActionSchema {
                             "deleteKey",
                             new Part(DELETE_KEY),
                             "Makes a producer send a tombstone: a record with a key and no value."),
+                    field(
+                            "sendRecord",
+                            new Part(SEND_RECORD),
+                            "Sends one record exactly as it is written here. It needs no producer,"
+                                    + " and the ledger does not count it."),
                     field(
                             TransactionCall.BEGIN.method(),
                             new Text(),

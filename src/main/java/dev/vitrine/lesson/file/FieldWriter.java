@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import dev.vitrine.lesson.file.ObjectSchema.Kind;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.function.BiConsumer;
 
@@ -38,6 +40,13 @@ record FieldWriter(ObjectSchema schema, ObjectNode node) {
     /// Writes a field also if the value is its default.
     void putAlways(String name, Object value) {
         node.set(schema.field(name).name(), MAPPER.valueToTree(value));
+    }
+
+    /// Writes a text, also an empty one.
+    void putUnlessNull(String name, @Nullable String text) {
+        if (text != null) {
+            putAlways(name, text);
+        }
     }
 
     private static boolean isDefault(Kind kind, JsonNode value) {

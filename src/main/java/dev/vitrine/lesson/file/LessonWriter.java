@@ -27,6 +27,7 @@ import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
@@ -299,6 +300,7 @@ public final class LessonWriter {
                 deletion.put("producer", producer);
                 deletion.put("key", key);
             }
+            case Action.SendRecord(HandRecord record) -> write(json.part("sendRecord"), record);
             case Action.Transact(String producer, TransactionCall call) ->
                     json.put(call.method(), producer);
             case Action.Command(var command, var input, boolean mayFail) -> {
@@ -322,10 +324,21 @@ public final class LessonWriter {
             case Owner.AllBrokers() -> json.put("allBrokers", true);
         }
         json.put("setting", configure.setting());
-        String value = configure.value();
-        if (value != null) {
-            json.putAlways("value", value);
-        }
+        json.putUnlessNull("value", configure.value());
+    }
+
+    private static void write(FieldWriter json, HandRecord record) {
+        json.put("topic", record.topic());
+        json.put("partition", record.partition());
+        json.putUnlessNull("key", record.key());
+        json.putUnlessNull("value", record.value());
+        json.parts(
+                "headers",
+                record.headers(),
+                (part, header) -> {
+                    part.put("name", header.name());
+                    part.putUnlessNull("value", header.value());
+                });
     }
 
     private static void write(FieldWriter json, NewOffsets offsets) {

@@ -6,6 +6,8 @@ import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
 import dev.vitrine.workload.WorkloadException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -90,6 +92,11 @@ final class SchemaFields {
             return text(kind, required(name), "as " + name);
         }
         return kind instanceof Kind.OneOf words ? words.defaultValue() : "";
+    }
+
+    /// Null if the field is missing.
+    @Nullable String textOrNull(String name) {
+        return has(name) ? text(name) : null;
     }
 
     /// A list of what [#text(String)] reads.

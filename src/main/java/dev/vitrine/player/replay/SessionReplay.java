@@ -176,6 +176,8 @@ public final class SessionReplay {
             case Action.StopClient(String client) when producers.has(client) ->
                     producers.stop(client, after);
             case Action.DeleteKey deletion -> producers.delete(deletion);
+            case Action.SendRecord(var record) ->
+                    withTopics(List.of(record.topic()), List.of(entry.action()), after);
             case Action.Break(FaultTemplate template) -> {
                 Fault fault = template.fault();
                 isHolding =

@@ -262,6 +262,7 @@ public final class ActionExecutor {
             case Action.Elect(var id, boolean unclean) ->
                     administrator.elect(id.topic(), id.partition(), unclean);
             case Action.SetOffsets(var offsets) -> administrator.setOffsets(offsets);
+            case Action.SendRecord(var record) -> workload.hand().send(record);
             case Action.Configure configure when configure.restartsBrokers() ->
                     brokersOf(configure.owner()).forEach(broker -> restart(broker, configure));
             case Action.Configure(Owner owner, String setting, var value) ->

@@ -118,6 +118,7 @@ public record StepNeeds(
             case Action.CreatePartitions create -> topic(create.topic());
             case Action.DeleteTopic delete -> topic(delete.topic());
             case Action.Reassign move -> topic(move.partition().topic());
+            case Action.SendRecord(var record) -> topic(record.topic());
             case Action.Elect elect -> topic(elect.partition().topic());
             case Action.Configure set when set.owner() instanceof Owner.Topic(String name) ->
                     topic(name);

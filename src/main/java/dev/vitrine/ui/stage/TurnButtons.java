@@ -117,6 +117,7 @@ final class TurnButtons {
                     say("Set %s to its default", setting);
             case Action.AddBroker _ -> say("Add a broker");
             case Action.Command run -> say("Run the command %s", run.command().tool().script());
+            case Action.SendRecord(var record) -> say("Send a record to %s", record.topic());
             case Action.Reassign(var partition, List<Integer> replicas) ->
                     say(
                             "Move %s to brokers %s",

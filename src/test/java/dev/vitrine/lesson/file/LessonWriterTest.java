@@ -20,6 +20,7 @@ import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
+import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
@@ -101,6 +102,18 @@ final class LessonWriterTest {
                         new Action.Send("shop", 1, 0, "a", "3 salads"),
                         new Action.DeleteKey("shop", "a"),
                         new Action.Command(ToolCommand.parse("topics --list"), List.of(), true),
+                        new Action.SendRecord(
+                                new HandRecord(
+                                        "orders", LessonProducer.AS_PLANNED, null, "", List.of())),
+                        new Action.SendRecord(
+                                new HandRecord(
+                                        "orders",
+                                        1,
+                                        "a",
+                                        null,
+                                        List.of(
+                                                new HandRecord.Header("trace", "one\ntwo"),
+                                                new HandRecord.Header("trace", null)))),
                         new Action.PauseClient("till"),
                         new Action.ResumeClient("till"),
                         new Action.CrashClient("till"),

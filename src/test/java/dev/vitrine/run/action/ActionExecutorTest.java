@@ -2,8 +2,10 @@ package dev.vitrine.run.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.lesson.Action;
@@ -18,6 +20,7 @@ import dev.vitrine.live.Subscription;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionLog.Done;
 import dev.vitrine.workload.Administrator.Owner;
+import dev.vitrine.workload.HandSender;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
@@ -93,6 +96,28 @@ final class ActionExecutorTest {
                         "bank aborts its transaction",
                         "hold FETCH 2->1",
                         "slow-disk 2 5");
+    }
+
+    @Test
+    void recordsByHandGoToThePartitionsInTurnAndARefusalIsSaid() {
+        execute(
+                "{ \"createTopic\": { \"name\": \"orders\", \"partitions\": 2,"
+                        + " \"settings\": { \"max.message.bytes\": 200 } } }");
+        String send = "{ \"sendRecord\": { \"topic\": \"orders\", \"value\": \"%s\" } }";
+
+        execute(send.formatted("soup"));
+        assertThatThrownBy(() -> execute(send.formatted("x".repeat(300))))
+                .hasMessageContainingAll("the record for orders was not acknowledged", "larger");
+        execute(send.formatted(""));
+
+        assertThat(run.workload().hand().last())
+                .isEqualTo(new HandSender.Stored(new TopicPartition("orders", 1), 0));
+        assertThat(hand.actionLog().actionsUntil(Long.MAX_VALUE))
+                .extracting(done -> done.action().text())
+                .containsExactly(
+                        "create topic orders",
+                        "send a record to orders",
+                        "send a record to orders");
     }
 
     @Test

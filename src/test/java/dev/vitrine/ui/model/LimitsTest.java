@@ -25,6 +25,8 @@ class LimitsTest {
                     "workload.ConsumerPlan.TOPICS_MAX",
                     "workload.ConsumerPlan.PROCESSING_MS_MAX",
                     "workload.ProducerPlan.KEYS_MAX",
+                    "workload.HandRecord.CHARS_MAX",
+                    "workload.HandRecord.HEADERS_MAX",
                     "live.ClusterConfig.NODES_MAX");
 
     @Test
