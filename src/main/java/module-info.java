@@ -39,6 +39,8 @@ module dev.vitrine {
             javafx.fxml;
     opens dev.vitrine.ui.panel to
             javafx.fxml;
+    opens dev.vitrine.ui.record to
+            javafx.fxml;
     opens dev.vitrine.ui.theme to
             javafx.fxml;
 }

@@ -319,7 +319,15 @@ public final class Cluster implements AutoCloseable {
     /// @return fails with a [ClusterException] when the node is down or has no such replica
     public CompletableFuture<LoggedRecords> records(
             int node, String topic, int partition, long fromOffset, int recordsMax) {
-        return new LogReader(running(node), node, topic, partition).read(fromOffset, recordsMax);
+        return new LogReader(running(node), node, topic, partition)
+                .read(fromOffset, recordsMax, LoggedRecord.Extent.BEGINNING);
+    }
+
+    /// As [#records], with all bytes and headers.
+    public CompletableFuture<LoggedRecords> wholeRecords(
+            int node, String topic, int partition, long fromOffset, int recordsMax) {
+        return new LogReader(running(node), node, topic, partition)
+                .read(fromOffset, recordsMax, LoggedRecord.Extent.WHOLE);
     }
 
     /// The CRC-32C of a node's whole log of a partition. Two logs with the same batches have the

@@ -3,6 +3,7 @@ package dev.vitrine.live;
 import dev.vitrine.broker.Broker;
 import dev.vitrine.broker.LogSlice;
 import dev.vitrine.env.Node;
+import dev.vitrine.live.LoggedRecord.Extent;
 
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
@@ -25,6 +26,9 @@ final class LogReader {
     /// The most bytes of one call, unless the first batch alone is larger.
     static final int BYTES_MAX = 1 << 20;
 
+    /// A call ends when its records have this many bytes without compression.
+    private static final int KEPT_BYTES_MAX = 8 << 20;
+
     /// How many bytes the node copies at once, since it must also serve clients.
     private static final int SLICE_BYTES_MAX = 64 << 10;
 
@@ -36,7 +40,12 @@ final class LogReader {
     private final String topic;
     private final int partition;
     private final List<LoggedRecord> found = new ArrayList<>();
+    private Extent extent = Extent.BEGINNING;
     private int bytes;
+
+    /// The bytes of the records that were found. Compression can make them many more.
+    private long kept;
+
     private int slices;
 
     LogReader(LiveNode node, int nodeId, String topic, int partition) {
@@ -46,7 +55,8 @@ final class LogReader {
         this.partition = partition;
     }
 
-    CompletableFuture<LoggedRecords> read(long fromOffset, int recordsMax) {
+    CompletableFuture<LoggedRecords> read(long fromOffset, int recordsMax, Extent extent) {
+        this.extent = extent;
         if (recordsMax < 0 || recordsMax > RECORDS_MAX) {
             throw new IllegalArgumentException("0 to " + RECORDS_MAX + " records: " + recordsMax);
         }
@@ -66,7 +76,8 @@ final class LogReader {
                             found.size() < recordsMax
                                     && to < slice.logEndOffset()
                                     && slices < SLICES_MAX
-                                    && bytes < BYTES_MAX;
+                                    && bytes < BYTES_MAX
+                                    && kept < KEPT_BYTES_MAX;
                     return more
                             ? readOn(from, to, recordsMax)
                             : CompletableFuture.completedFuture(
@@ -122,8 +133,9 @@ final class LogReader {
                     if (record.offset() < from) {
                         continue;
                     }
-                    found.add(LoggedRecord.of(batch, record));
-                    if (found.size() == recordsMax) {
+                    found.add(LoggedRecord.of(batch, record, extent));
+                    kept += Math.min(record.sizeInBytes(), extent.bytesMax());
+                    if (found.size() == recordsMax || kept >= KEPT_BYTES_MAX) {
                         return record.offset() + 1;
                     }
                 }

@@ -1,45 +1,77 @@
 package dev.vitrine.live;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.zip.CRC32C;
 
 /// A key or a value: its first bytes and its size.
 ///
-/// @param head at most [#HEAD_BYTES_MAX] bytes
+/// @param head as many bytes as a [LoggedRecord.Extent] keeps
 /// @param size the number of all its bytes
-public record Payload(ByteBuffer head, int size) {
-    /// How many bytes are kept.
-    static final int HEAD_BYTES_MAX = 512;
-
+/// @param checksum of all its bytes
+public record Payload(ByteBuffer head, int size, int checksum) {
     private static final String ELLIPSIS = "…";
 
-    static Payload of(ByteBuffer bytes) {
-        int kept = Math.min(bytes.remaining(), HEAD_BYTES_MAX);
-        byte[] head = new byte[kept];
+    public static Payload of(ByteBuffer bytes, LoggedRecord.Extent extent) {
+        byte[] head = new byte[Math.min(bytes.remaining(), extent.bytesMax())];
         bytes.get(bytes.position(), head);
-        return new Payload(ByteBuffer.wrap(head).asReadOnlyBuffer(), bytes.remaining());
+        CRC32C sum = new CRC32C();
+        sum.update(bytes.duplicate());
+        return new Payload(
+                ByteBuffer.wrap(head).asReadOnlyBuffer(), bytes.remaining(), (int) sum.getValue());
     }
 
-    /// Text when it is UTF-8 without control characters, else hexadecimal digits.
+    public boolean isWhole() {
+        return head.remaining() == size;
+    }
+
+    /// The bytes that are kept, as text. Null unless they are UTF-8, and have no control characters
+    /// but line breaks and tabs.
+    public @Nullable String utf8() {
+        CharBuffer chars = CharBuffer.allocate(head.remaining());
+        ByteBuffer bytes = ByteBuffer.wrap(bytes());
+        if (StandardCharsets.UTF_8.newDecoder().decode(bytes, chars, isWhole()).isError()) {
+            return null;
+        }
+        String text = chars.flip().toString();
+        return text.chars().anyMatch(Payload::isUnprintable) ? null : text;
+    }
+
+    private static boolean isUnprintable(int letter) {
+        return Character.isISOControl(letter) && letter != '\n' && letter != '\r' && letter != '\t';
+    }
+
+    /// The numbers that one of Kafka's serializers writes as these bytes, the most likely first.
+    public List<SerializedNumber> numbers() {
+        return isWhole() ? SerializedNumber.of(head) : List.of();
+    }
+
+    /// One line: text with `\n` for a line break, else a number as in `7 (long)`, else hexadecimal
+    /// digits.
     ///
     /// @param charsMax longer texts end with an ellipsis
     public String text(int charsMax) {
-        CharBuffer chars = CharBuffer.allocate(head.remaining());
-        CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
-        boolean isWhole = head.remaining() == size;
-        CoderResult decoded = utf8.decode(head.duplicate(), chars, isWhole);
-        boolean isText =
-                !decoded.isError() && chars.flip().chars().noneMatch(Character::isISOControl);
-        return isText ? cut(chars.toString(), charsMax, isWhole) : hex(charsMax);
+        String text = utf8();
+        if (text != null) {
+            return oneLine(cut(text, charsMax));
+        }
+        List<SerializedNumber> numbers = numbers();
+        return numbers.isEmpty() ? hex(charsMax) : numbers.getFirst().toString();
     }
 
-    private static String cut(String text, int charsMax, boolean isWhole) {
+    /// A text with escapes for its line breaks and tabs.
+    public static String oneLine(String text) {
+        return text.replace("\n", "\\n").replace("\r", "\\r").replace("\t", "\\t");
+    }
+
+    private String cut(String text, int charsMax) {
         if (text.length() <= charsMax) {
-            return isWhole ? text : text + ELLIPSIS;
+            return isWhole() ? text : text + ELLIPSIS;
         }
         int end = Character.isHighSurrogate(text.charAt(charsMax - 1)) ? charsMax - 1 : charsMax;
         return text.substring(0, end) + ELLIPSIS;

@@ -266,7 +266,12 @@ final class PayloadStore implements AutoCloseable {
     ///
     /// @param epochAt the leader epoch of the wanted record at an offset
     Map<Long, LoggedRecord> records(
-            String topicId, int partition, long from, long to, LongToIntFunction epochAt) {
+            String topicId,
+            int partition,
+            long from,
+            long to,
+            LongToIntFunction epochAt,
+            LoggedRecord.Extent extent) {
         Log log = new Log(topicId, partition);
         Map<Long, LoggedRecord> found = new TreeMap<>();
         for (Sheet sheet : newestFirst()) {
@@ -283,7 +288,7 @@ final class PayloadStore implements AutoCloseable {
                         && batches.topicId().equals(topicId)
                         && batches.firstOffset() < to
                         && from <= batches.lastOffset()) {
-                    for (LoggedRecord record : unpacked(batches)) {
+                    for (LoggedRecord record : unpacked(batches, extent)) {
                         long offset = record.offset();
                         if (from <= offset
                                 && offset < to
@@ -297,9 +302,10 @@ final class PayloadStore implements AutoCloseable {
         return found;
     }
 
-    private static List<LoggedRecord> unpacked(CapturedBytes.Batches batches) {
+    private static List<LoggedRecord> unpacked(
+            CapturedBytes.Batches batches, LoggedRecord.Extent extent) {
         try {
-            return LoggedRecord.unpack(batches.bytes());
+            return LoggedRecord.unpack(batches.bytes(), extent);
         } catch (KafkaException e) {
             LOG.debug("A recorded batch is corrupt", e);
             return List.of();

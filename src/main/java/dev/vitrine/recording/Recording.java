@@ -3,6 +3,7 @@ package dev.vitrine.recording;
 import dev.vitrine.event.Event;
 import dev.vitrine.live.CapturedBytes;
 import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.LoggedRecord.Extent;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -271,7 +272,13 @@ public final class Recording implements AutoCloseable {
     ///   offset
     public Map<Long, LoggedRecord> records(
             String topicId, int partition, long from, long to, LongToIntFunction epochAt) {
-        return payloads.records(topicId, partition, from, to, epochAt);
+        return payloads.records(topicId, partition, from, to, epochAt, Extent.BEGINNING);
+    }
+
+    /// As [#records], with all bytes and headers.
+    public Map<Long, LoggedRecord> wholeRecords(
+            String topicId, int partition, long from, long to, LongToIntFunction epochAt) {
+        return payloads.records(topicId, partition, from, to, epochAt, Extent.WHOLE);
     }
 
     /// Passes on the events between two moments, in order.

@@ -2,6 +2,8 @@ package dev.vitrine.run;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.Ledger;
@@ -23,6 +25,19 @@ record LiveData(LiveRun run) implements RunData {
                         .records(node, id.topic(), id.partition(), fromOffset, recordsMax)
                         .join(),
                 run.workload()::idOf);
+    }
+
+    @Override
+    public LoggedRecords wholeRecords(
+            TopicPartition id, int node, long fromOffset, int recordsMax) {
+        return run.cluster()
+                .wholeRecords(node, id.topic(), id.partition(), fromOffset, recordsMax)
+                .join();
+    }
+
+    @Override
+    public RecordRow row(LoggedRecord record) {
+        return LogReadText.row(record, run.workload()::idOf);
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -24,6 +25,11 @@ public final class LogReadText {
     static final int VALUE_CHARS_MAX = 120;
     static final int HEADER_CHARS_MAX = 24;
 
+    /// The records of other programs often differ late, as in a field of JSON.
+    static final int OUTSIDE_CHARS_MAX = 256;
+
+    private static final String ELLIPSIS = "…";
+    private static final String EMPTY = "(empty)";
     private static final String NONE = "–";
     private static final String TOMBSTONE = "(tombstone)";
 
@@ -51,18 +57,49 @@ public final class LogReadText {
                 record.producerId() < 0
                         ? ""
                         : say("producer %s, sequence %s", record.producerId(), record.sequence());
+        RecordId id = ids.idOf(record.header(Workload.RUN_HEADER), bytes(record.value()));
         return new RecordRow(
                 record.offset(),
                 record.leaderEpoch(),
                 record.timestampMs(),
-                text(record.key(), KEY_CHARS_MAX, NONE),
-                text(record.value(), VALUE_CHARS_MAX, TOMBSTONE),
+                key(record, id == null),
+                id == null
+                        ? line(record.value(), OUTSIDE_CHARS_MAX, TOMBSTONE)
+                        : text(record.value(), VALUE_CHARS_MAX, TOMBSTONE),
                 headers,
                 producer,
                 record.producerId(),
                 record.control() ? control(record.key()) : null,
-                ids.idOf(record.header(Workload.RUN_HEADER), bytes(record.value())),
-                new RecordRow.Place(record.batchOffset(), record.sequence()));
+                id,
+                new RecordRow.Place(record.batch().firstOffset(), record.sequence()));
+    }
+
+    private static String key(LoggedRecord record, boolean isFromOutside) {
+        Payload key = record.key();
+        if (key != null && record.control()) {
+            // Its four bytes are a version and a type, and no number.
+            return "0x" + HexFormat.of().formatHex(key.bytes());
+        }
+        return isFromOutside ? line(key, OUTSIDE_CHARS_MAX, NONE) : text(key, KEY_CHARS_MAX, NONE);
+    }
+
+    /// One line, which is another one for other bytes. A text that is cut ends with a checksum. One
+    /// that would be mistaken for another has quotes.
+    ///
+    /// @param none the text for null
+    public static String line(@Nullable Payload payload, int charsMax, String none) {
+        if (payload == null) {
+            return none;
+        }
+        if (payload.size() == 0) {
+            return EMPTY;
+        }
+        String text = payload.text(charsMax);
+        if (text.endsWith(ELLIPSIS) && payload.size() > (charsMax - 2) / 2) {
+            return text + " #" + HexFormat.of().toHexDigits(payload.checksum());
+        }
+        boolean misleads = text.equals(none) || text.equals(EMPTY) || !text.equals(text.strip());
+        return misleads ? '"' + text + '"' : text;
     }
 
     private static RecordRow.Control control(@Nullable Payload key) {

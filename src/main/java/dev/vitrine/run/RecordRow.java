@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A record of a log as text.
 ///
 /// @param key `–` for none
-/// @param value text or hexadecimal digits, cut with an ellipsis; `(tombstone)` for none
+/// @param value text, a number or hexadecimal digits, cut with an ellipsis; `(tombstone)` for none
 /// @param headers `trace=17, run=x`, cut in the same way; empty for none
 /// @param producer `producer 7, sequence 12`; empty without idempotence
 /// @param producerId -1 without idempotence
@@ -66,6 +66,16 @@ public record RecordRow(
         ABORT,
         /// Of the controllers' quorum.
         OTHER
+    }
+
+    /// Whether its content is known.
+    public boolean isKnown() {
+        return timestampMs >= 0 || place != null;
+    }
+
+    /// Whether it is known, and a program of the user or a person has chosen all of its content.
+    public boolean isFromOutside() {
+        return id == null && control == null && isKnown();
     }
 
     /// A record whose content is unknown.

@@ -3,6 +3,7 @@ package dev.vitrine.run;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.Payload;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -73,18 +74,8 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
 
     @Override
     public LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax) {
-        TopicView topic =
-                snapshot.topics().stream()
-                        .filter(each -> each.name().equals(id.topic()))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new IllegalStateException(
-                                        "There was no topic " + id.topic() + "."));
-        PartitionView partition = snapshot.partition(id.topic(), id.partition());
-        ReplicaView log = partition == null ? null : partition.log(node);
-        if (log == null) {
-            throw new IllegalStateException("Broker " + node + " had no copy of " + id + ".");
-        }
+        TopicView topic = topic(id);
+        ReplicaView log = log(id, node);
         long from = Math.max(fromOffset, log.logStartOffset());
         long to = Math.max(from, Math.min(log.logEndOffset(), from + recordsMax));
         List<RecordRow> cutOff = new ArrayList<>();
@@ -98,6 +89,48 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
             compact(rows, topic.topicId(), log, from);
         }
         return new LogRange(from, to, rows, cutOff);
+    }
+
+    @Override
+    public LoggedRecords wholeRecords(
+            TopicPartition id, int node, long fromOffset, int recordsMax) {
+        String topicId = topic(id).topicId();
+        ReplicaView log = log(id, node);
+        long from = Math.max(fromOffset, log.logStartOffset());
+        long to = Math.max(from, Math.min(log.logEndOffset(), from + recordsMax));
+        Map<Long, LoggedRecord> known =
+                run.recording().wholeRecords(topicId, id.partition(), from, to, log::epochAt);
+        List<LoggedRecord> records = new ArrayList<>(known.values());
+        if (from < log.compactedTo()) {
+            Set<Long> left = new HashSet<>();
+            records(id, node, from, recordsMax).rows().stream()
+                    .filter(RecordRow::isKnown)
+                    .forEach(row -> left.add(row.offset()));
+            records.removeIf(record -> !left.contains(record.offset()));
+        }
+        return new LoggedRecords(log.logEndOffset(), from, to, records);
+    }
+
+    @Override
+    public RecordRow row(LoggedRecord record) {
+        return LogReadText.row(record, ledger::idOf);
+    }
+
+    private TopicView topic(TopicPartition id) {
+        TopicView topic = snapshot.topic(id.topic());
+        if (topic == null) {
+            throw new IllegalStateException("There was no topic " + id.topic() + ".");
+        }
+        return topic;
+    }
+
+    private ReplicaView log(TopicPartition id, int node) {
+        PartitionView partition = snapshot.partition(id.topic(), id.partition());
+        ReplicaView log = partition == null ? null : partition.log(node);
+        if (log == null) {
+            throw new IllegalStateException("Broker " + node + " had no copy of " + id + ".");
+        }
+        return log;
     }
 
     /// Removes the records that compaction has removed. A recording does not store which ones, but
@@ -140,7 +173,7 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
             rows.add(
                     record == null
                             ? RecordRow.unknown(offset, epochAt.applyAsInt(offset))
-                            : LogReadText.row(record, ledger::idOf));
+                            : row(record));
         }
         return rows;
     }

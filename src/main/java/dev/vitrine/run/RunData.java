@@ -2,6 +2,8 @@ package dev.vitrine.run;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.Ledger;
@@ -22,6 +24,12 @@ public interface RunData {
     /// A part of a node's own log, committed or not. It blocks, and fails if the node had no such
     /// log or does not answer.
     LogRange records(TopicPartition id, int node, long fromOffset, int recordsMax);
+
+    /// As [#records], with all bytes and headers. A recording leaves out what it does not have.
+    LoggedRecords wholeRecords(TopicPartition id, int node, long fromOffset, int recordsMax);
+
+    /// A record of this run as text.
+    RecordRow row(LoggedRecord record);
 
     /// The totals of the ledger.
     Ledger.Report report();

@@ -4,5 +4,7 @@
 /// 2. [RunData] reads what a snapshot does not contain: [LiveData] from the nodes and clients, and
 ///    a [RecordedMoment] from the recording.
 /// 3. [ClusterSetup] is the cluster that the user asks for.
-/// 4. `action` runs actions on a live run.
+/// 4. [RecordLookup] finds one record with all its bytes, and [RecordSearch] those that have a
+///    [RecordQuery].
+/// 5. `action` runs actions on a live run.
 package dev.vitrine.run;

@@ -25,6 +25,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +41,13 @@ import java.util.stream.Stream;
 final class Panels {
     private static final double STAGE_WIDTH_MIN = 360;
     private static final double STAGE_HEIGHT_MIN = 260;
+
+    /// The width of the panel with a record: a share of the window's, within limits.
+    private static final double RECORD_SHARE = 0.425;
+
+    private static final double RECORD_WIDTH_MIN = 340;
+    private static final double RECORD_WIDTH_MAX = 620;
+
     private static final double ZOOM_MARGIN = 6;
     private static final String METRICS = "metrics";
 
@@ -49,6 +58,7 @@ final class Panels {
     private final ObservableBooleanValue hasLesson;
     private final DrawingView stage;
     private final InspectorPanel inspector;
+    private final RecordBrowser records;
     private final Drawer drawer;
     private final MetricRow metrics;
     private final ZoomControl zoom;
@@ -66,11 +76,13 @@ final class Panels {
             ObservableBooleanValue hasLesson,
             Region lesson,
             InspectorPanel inspector,
+            RecordBrowser records,
             ViewTabs tabs) {
         this.preferences = preferences;
         this.appearance = appearance;
         this.hasLesson = hasLesson;
         this.inspector = inspector;
+        this.records = records;
         stage = view.stage();
         stage.setId("stage");
         stage.setMinSize(STAGE_WIDTH_MIN, STAGE_HEIGHT_MIN);
@@ -128,7 +140,7 @@ final class Panels {
         StackPane.setMargin(zoom, new Insets(0, ZOOM_MARGIN, ZOOM_MARGIN, 0));
         BorderPane frame = regions.frame();
         hasLesson.subscribe(isPlayed -> frame.setLeft(isPlayed ? fold(Side.LEFT) : null));
-        frame.setRight(fold(Side.RIGHT));
+        records.shownProperty().subscribe(record -> showAtRight(frame, record));
         frame.setBottom(new VBox(new VBox(filmBar, timeBar), fold(Side.BOTTOM)));
         VBox top = new VBox(topBar, metrics);
         frame.setTop(top);
@@ -144,8 +156,35 @@ final class Panels {
                 });
         regions.layouts().getChildren().add(glossary);
         Node left = fold(Side.LEFT).panel();
-        focusOrder = () -> List.of(topBar, left, stage, inspector, timeBar, drawer.firstStop());
+        focusOrder = () -> List.of(topBar, left, stage, right(), timeBar, drawer.firstStop());
         followPreferences(frame);
+    }
+
+    /// A record takes the place of the inspector while it is open.
+    private void showAtRight(BorderPane frame, @Nullable Region record) {
+        if (record != null) {
+            record.setMinWidth(0);
+            record.prefWidthProperty()
+                    .bind(
+                            frame.widthProperty()
+                                    .map(width ->
+                                            Math.clamp(
+                                                    Math.rint(width.doubleValue() * RECORD_SHARE),
+                                                    RECORD_WIDTH_MIN,
+                                                    RECORD_WIDTH_MAX)));
+        }
+        frame.setRight(record == null ? fold(Side.RIGHT) : record);
+    }
+
+    private Node right() {
+        return Objects.requireNonNullElse(records.shownProperty().getValue(), inspector);
+    }
+
+    /// @return whether a record or the search was shown
+    boolean closeRecord() {
+        boolean wasShown = records.shownProperty().getValue() != null && areShown();
+        records.hide();
+        return wasShown;
     }
 
     private void followPreferences(BorderPane frame) {
@@ -205,6 +244,9 @@ final class Panels {
 
     /// Hides or shows a panel. Free play has none on the left.
     void toggle(Side side) {
+        if (side == Side.RIGHT && closeRecord()) {
+            return;
+        }
         CollapsiblePane fold = fold(side);
         if (side != Side.LEFT || hasLesson.get()) {
             fold.openProperty().set(!fold.openProperty().get());
@@ -213,6 +255,7 @@ final class Panels {
 
     /// Opens the inspector, for something that the user has clicked.
     void inspect() {
+        records.hide();
         isTemporary = true;
         fold(Side.RIGHT).openProperty().set(true);
         isTemporary = false;

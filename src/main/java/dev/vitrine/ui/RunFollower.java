@@ -18,6 +18,7 @@ record RunFollower(
         BusyNotice busy,
         TimeBar timeBar,
         ViewTabs tabs,
+        RecordBrowser records,
         MetricRow metrics,
         LessonLayout lesson)
         implements RunView.Listener {
@@ -34,6 +35,7 @@ record RunFollower(
     public void onSnapshot(Snapshot snapshot, long nowMs) {
         current.observe(snapshot);
         tabs.drawer().show(snapshot, nowMs);
+        records.follow(snapshot);
         metrics.show(snapshot, nowMs);
         lesson.show(snapshot, nowMs);
         onTick();
@@ -48,5 +50,6 @@ record RunFollower(
     @Override
     public void onAnotherRun() {
         tabs.forgetWhy();
+        records.hide();
     }
 }

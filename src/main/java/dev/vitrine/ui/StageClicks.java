@@ -4,6 +4,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.RecordLink;
 import dev.vitrine.ui.stage.StageButton;
 
 import javafx.geometry.Point2D;
@@ -12,7 +13,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 
 /// Opens what a click on the stage asks for: a form, a record, a list of clients, or the inspector.
-record StageClicks(DrawingView stage, TopBar bar, Panels panels, ViewTabs tabs) {
+record StageClicks(DrawingView stage, TopBar bar, Panels panels, RecordBrowser records) {
     /// The clients that a menu lists.
     private static final int LISTED_MAX = 30;
 
@@ -26,11 +27,15 @@ record StageClicks(DrawingView stage, TopBar bar, Panels panels, ViewTabs tabs) 
             }
             return true;
         }
+        if (element.value() instanceof RecordLink link) {
+            records.show(link.place());
+            return true;
+        }
         if (element.role() == DrawnElement.Role.RECORD
                 && element.subject() instanceof Subject.OfReplica replica
                 && element.value() instanceof SignMeaning meaning
                 && meaning.offsets() != null) {
-            tabs.openRecord(replica, meaning.offsets().from());
+            records.show(replica, meaning.offsets().from());
             return true;
         }
         if (element.subject() != null) {

@@ -73,6 +73,7 @@ final class TopBar implements RunTitle {
     @FXML private Button addTopic;
     @FXML private Button addProducer;
     @FXML private Button addConsumer;
+    @FXML private Button addRecord;
     @FXML private MenuButton add;
     @FXML private MenuButton look;
 
@@ -127,8 +128,10 @@ final class TopBar implements RunTitle {
                                         lag,
                                         timings)
                                 .forEach(chip -> chip.brief(taken)),
+                taken -> PanelParts.show(addRecord, !taken),
                 taken -> {
-                    adders().forEach(button -> PanelParts.show(button, !taken));
+                    List.of(addBroker, addTopic, addProducer, addConsumer)
+                            .forEach(button -> PanelParts.show(button, !taken));
                     PanelParts.show(add, taken);
                 },
                 taken -> away(timings, taken),
@@ -192,7 +195,7 @@ final class TopBar implements RunTitle {
     }
 
     private List<Button> adders() {
-        return List.of(addBroker, addTopic, addProducer, addConsumer);
+        return List.of(addBroker, addTopic, addProducer, addConsumer, addRecord);
     }
 
     ResponsiveRow row() {
@@ -220,6 +223,15 @@ final class TopBar implements RunTitle {
 
     void onAddConsumer(Consumer<Node> form) {
         onAdd(addConsumer, form);
+    }
+
+    void onAddRecord(Runnable action) {
+        addRecord.setOnAction(event -> action.run());
+    }
+
+    /// The button below which the form for a record opens.
+    Node recordButton() {
+        return addRecord.isVisible() ? addRecord : look;
     }
 
     /// Opens the form of the button that adds a producer.

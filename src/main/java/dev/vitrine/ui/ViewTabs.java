@@ -3,7 +3,6 @@ package dev.vitrine.ui;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.console.ConsolePane;
 import dev.vitrine.ui.draw.RecordHighlight;
@@ -138,11 +137,8 @@ final class ViewTabs {
         open(ids.get(Math.floorMod(at + step, ids.size())));
     }
 
-    /// Selects a replica, and explains one of its records in the view of the logs.
-    void openRecord(Subject.OfReplica replica, long offset) {
-        run.model().selectionProperty().set(replica);
-        logs.choose(new TopicPartition(replica.topic(), replica.partition()), offset);
-        open(logs.id());
+    LogsView logs() {
+        return logs;
     }
 
     void openChecks() {

@@ -79,6 +79,7 @@ public final class VitrineWindow implements AutoCloseable {
     final Appearance appearance;
     final FilePrompt files;
     final ViewTabs tabs;
+    private final RecordBrowser records;
     final Sessions sessions;
     final Overlays overlays;
     private final RunFiles runFiles;
@@ -110,6 +111,7 @@ public final class VitrineWindow implements AutoCloseable {
         files = new FilePrompt(scene::getWindow);
         TextExport exports = new TextExport(files, notifications);
         tabs = new ViewTabs(view, current, exports);
+        records = new RecordBrowser(view, current, commands, notifications, tabs, bar, popovers);
 
         // The run, and what acts on it.
         LessonFocus focus =
@@ -143,7 +145,13 @@ public final class VitrineWindow implements AutoCloseable {
         timeBar.onLinks(forms::links);
         InspectorActions inspecting =
                 new InspectorActions(
-                        model, current, popovers, faults, tabs::askWhy, () -> tabs.open("wire"));
+                        model,
+                        current,
+                        popovers,
+                        faults,
+                        records,
+                        tabs::askWhy,
+                        () -> tabs.open("wire"));
         InspectorPanel inspector = new InspectorPanel(model, inspecting, forms);
         brokers = new BrokerActions(model, faults, inspector, view.stage(), notifications);
 
@@ -206,6 +214,7 @@ public final class VitrineWindow implements AutoCloseable {
                         lesson.phaseProperty().isNotEqualTo(Phase.IDLE),
                         sidebar,
                         inspector,
+                        records,
                         tabs);
         panels.arrange(regions, bar.row(), notifications.pane(), films.bar(), timeBar, glossary);
         regions.layouts().getChildren().addAll(layout.view(), busy);
@@ -213,7 +222,15 @@ public final class VitrineWindow implements AutoCloseable {
         regions.root().getChildren().add(lecture.cover());
         follower =
                 new RunFollower(
-                        view, current, incidents, busy, timeBar, tabs, panels.metrics(), layout);
+                        view,
+                        current,
+                        incidents,
+                        busy,
+                        timeBar,
+                        tabs,
+                        records,
+                        panels.metrics(),
+                        layout);
         connectParts();
         connectTopBar();
         connectMenusAndKeys();
@@ -245,9 +262,10 @@ public final class VitrineWindow implements AutoCloseable {
         tabs.console().setOnPoint(light::show);
         lesson.references().pointedProperty().subscribe(light::show);
         view.stage().setOnAction(brokers::act);
-        StageClicks clicks = new StageClicks(view.stage(), bar, panels, tabs);
+        StageClicks clicks = new StageClicks(view.stage(), bar, panels, records);
         view.layout().setOnPress(clicks::press);
         view.flow().setOnPress(clicks::press);
+        tabs.logs().setActions(records);
         tabs.drawer().setOnAction(brokers::act);
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);
@@ -268,6 +286,7 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onAddTopic(popovers::topic);
         bar.onAddProducer(popovers::producer);
         bar.onAddConsumer(popovers::consumer);
+        bar.onAddRecord(records::send);
         bar.onTimings(overlays::showTimings);
         bar.onViolated(tabs::openChecks);
         bar.onCopied(notifications::info, view.model()::snapshot);

@@ -81,7 +81,7 @@ record WindowKeyActions(
 
     @Override
     public boolean closeSheet() {
-        return overlays.hide() || glossary.get().hide();
+        return overlays.hide() || glossary.get().hide() || panels.closeRecord();
     }
 
     @Override

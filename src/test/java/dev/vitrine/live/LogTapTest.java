@@ -45,7 +45,8 @@ class LogTapTest {
     /// `offset@epoch=value` of each record that was taken.
     private List<String> records() {
         return taken.stream()
-                .flatMap(body -> LoggedRecord.unpack(body.bytes()).stream())
+                .flatMap(body ->
+                        LoggedRecord.unpack(body.bytes(), LoggedRecord.Extent.BEGINNING).stream())
                 .map(record ->
                         record.offset()
                                 + "@"

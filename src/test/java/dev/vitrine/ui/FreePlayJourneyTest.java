@@ -45,6 +45,7 @@ final class FreePlayJourneyTest {
 
             Await.until("a record with its name", () -> !cellOfAnn(stage).isEmpty());
             open.clickOn(stage, Fx.on(() -> cellOfAnn(stage)));
+            open.click("#record-in-logs");
             Await.until("the logs", () -> open.has("#fold-bottom"));
             assertThat(Fx.on(open.window().drawer().shownProperty()::get)).isEqualTo("microscope");
             open.click("#fold-bottom");

@@ -20,6 +20,7 @@ import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.Undo;
 import dev.vitrine.ui.view.logs.LogPort;
+import dev.vitrine.ui.view.logs.RecordActions;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.Administrator.Setting;
 import dev.vitrine.workload.TransactionCall;
@@ -40,6 +41,7 @@ public record InspectorActions(
         CurrentSession current,
         AddPopovers popovers,
         FaultActions faults,
+        RecordActions records,
         Runnable askWhy,
         Runnable openWire)
         implements InspectorPanel.Actions {

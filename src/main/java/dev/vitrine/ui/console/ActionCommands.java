@@ -103,7 +103,7 @@ final class ActionCommands {
                                     "A consumer calls pause() or resume(). A producer stops or goes"
                                             + " on sending."),
                             action);
-            case Action.Send _, Action.DeleteKey _ ->
+            case Action.Send _, Action.DeleteKey _, Action.SendRecord _ ->
                     serve(
                             say(
                                     "A program calls send(). kafka-console-producer sends each line"

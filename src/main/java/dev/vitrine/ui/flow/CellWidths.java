@@ -3,7 +3,6 @@ package dev.vitrine.ui.flow;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordText;
 
 import java.util.List;
@@ -32,11 +31,6 @@ final class CellWidths {
 
     /// The text on a cell. A record from outside that has no key shows all of its value: the first
     /// word of a line or of JSON says little.
-    static String text(Cell cell) {
-        RecordRow record = cell.record();
-        return record == null || cell.isDuplicate() ? cell.text() : text(record);
-    }
-
     private static String text(RecordRow record) {
         String text =
                 record.id() == null ? RecordText.onWideCell(record) : RecordText.onCell(record);

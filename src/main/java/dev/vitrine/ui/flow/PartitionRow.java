@@ -162,6 +162,8 @@ final class PartitionRow {
         columns = isNamed ? Math.min(columns, COLUMNS_MAX) : columns;
         OffsetWindow window = new OffsetWindow(room.x() + before, pitch, first(columns), columns);
         Box cells = new Box(room.x(), room.y(), room.width(), density.cellHeight());
+        // Only a record says to which transaction it belongs.
+        boolean needsRecords = isNamed || !shown.transactions().isEmpty();
         LogRow row =
                 new LogRow(
                         shown,
@@ -171,7 +173,7 @@ final class PartitionRow {
                         hue,
                         List.of(),
                         List.of(),
-                        isNamed ? sheet.contents() : null);
+                        needsRecords ? sheet.contents() : null);
         LogTrack track =
                 new LogTrack(
                         sheet.drawing(),
@@ -181,14 +183,16 @@ final class PartitionRow {
                         Sheet.CARD,
                         new Signs());
         LogDrawing drawn = new LogDrawing(row, track);
-        if (isNamed) {
+        if (needsRecords) {
             sheet.contents().want(partition, shown, isUp(shown), window.from(), window.to());
         }
-        drawn.draw(sheet.input().highlight(), CellWidths::text);
+        drawn.draw(sheet.input().highlight());
         if (isNamed) {
             new EmptyPlaces(row, track).draw(count() == 0 ? Math.min(window.to(), 3) : 0);
             new DeletedPlaces(row, track).draw(deleted);
-            new StageLogElements(drawn).add();
+            new StageLogElements(drawn).add(true);
+        } else {
+            new StageLogElements(drawn).addLinks();
         }
         if (density.hasOffsets()) {
             offsets(row, track);

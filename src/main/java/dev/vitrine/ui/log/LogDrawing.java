@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /// Draws one replica's log: its records, its truncated records, the frames around highlighted
 /// records, and the lines of its marks.
@@ -36,14 +35,9 @@ public record LogDrawing(LogRow row, LogTrack track) {
 
     /// @param wanted records that the user asked to see
     public void draw(RecordHighlight wanted) {
-        draw(wanted, Cell::text);
-    }
-
-    /// @param texts gives the text of a named cell
-    public void draw(RecordHighlight wanted, Function<Cell, String> texts) {
         boolean isNamed = track.window().detail() == Detail.NAMED;
         if (isNamed) {
-            eachCell(NamedCells.of(row, track, texts)::draw);
+            eachCell(NamedCells.of(row, track)::draw);
         } else {
             row.runs(track.window()).forEach(this::draw);
         }
@@ -62,7 +56,7 @@ public record LogDrawing(LogRow row, LogTrack track) {
     /// Draws one cell as the logs in a window have it, for a legend.
     public static void sample(LogTrack track, Cell cell) {
         if (track.window().detail() == Detail.NAMED) {
-            new NamedCells(track, ReplicaRole.LEADER, Map.of(), false, Cell::text)
+            new NamedCells(track, ReplicaRole.LEADER, Map.of(), CellNames.NONE, false)
                     .draw(cell, track.box());
         } else {
             new SmallCells(track, ReplicaRole.LEADER).draw(cell, track.box(), 1, 1);

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.log;
 
-import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
@@ -11,8 +10,8 @@ import dev.vitrine.ui.theme.Tint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /// Draws cells with the text of their record.
 ///
@@ -25,8 +24,8 @@ record NamedCells(
         LogTrack track,
         ReplicaRole role,
         Map<Long, Double> outOfDate,
-        boolean showsValues,
-        Function<Cell, String> texts) {
+        CellNames names,
+        boolean showsValues) {
     static final double RADIUS = 5;
     private static final double EDGE = 1.5;
     private static final double OFFLINE_SHARE = 0.3;
@@ -41,21 +40,21 @@ record NamedCells(
     private static final double TWO_LINES = 34;
 
     /// A row shows its values only if they all fit.
-    static NamedCells of(LogRow row, LogTrack track, Function<Cell, String> texts) {
-        double room = track.window().cellWidth() - CellLabel.AIR;
+    static NamedCells of(LogRow row, LogTrack track) {
+        double width = track.window().cellWidth();
+        double room = width - CellLabel.AIR;
+        boolean isTall = track.box().height() >= TWO_LINES;
+        List<Cell> cells = row.cells(track.window());
+        DrawingBuilder drawing = track.drawing();
+        CellNames names = CellNames.of(cells, width, isTall, drawing::width);
         boolean fit =
-                track.box().height() >= TWO_LINES
-                        && row.cells(track.window()).stream()
+                isTall
+                        && cells.stream()
                                 .filter(cell -> !cell.isTombstone())
                                 .allMatch(cell ->
-                                        track.drawing().width(value(cell), TextStyle.BODY) <= room);
-        return new NamedCells(
-                track, row.role(), new OutOfDateWords(row, track).heights(), fit, texts);
-    }
-
-    private static String value(Cell cell) {
-        RecordRow record = cell.record();
-        return record == null ? "" : RecordText.belowKey(record);
+                                        drawing.width(names.value(cell), TextStyle.BODY) <= room);
+        Map<Long, Double> outOfDate = new OutOfDateWords(row, track).heights();
+        return new NamedCells(track, row.role(), outOfDate, names, fit);
     }
 
     private boolean isOutOfDate(Cell cell) {
@@ -99,7 +98,7 @@ record NamedCells(
     /// @return whether the cell has both, and room for them
     private boolean keyAndValue(Cell cell, Box box, Ink ink, Tint on) {
         DrawingBuilder drawing = track.drawing();
-        String value = value(cell);
+        String value = names.value(cell);
         double room = box.width() - (cell.isTombstone() ? EDGE : CellLabel.AIR);
         if (!showsValues
                 || value.isEmpty()
@@ -109,7 +108,7 @@ record NamedCells(
         }
         double lower = TextStyle.BODY.height();
         Box upper = new Box(box.x(), box.y(), box.width(), box.height() - lower / 2);
-        CellLabel key = CellLabel.of(texts.apply(cell), upper, drawing::width);
+        CellLabel key = CellLabel.of(names.key(cell), upper, drawing::width);
         double keyY = box.centreY() - lower / 2;
         double valueY = box.centreY() + key.style().height() / 2 + 1;
         drawing.labelCentred(box.centreX(), keyY, key.text(), key.style(), Tint.of(ink), on);
@@ -198,7 +197,7 @@ record NamedCells(
     private void text(Cell cell, Box box, Ink ink, Tint on) {
         if (hasText(cell, box)) {
             DrawingBuilder drawing = track.drawing();
-            CellLabel label = CellLabel.of(texts.apply(cell), box, drawing::width);
+            CellLabel label = CellLabel.of(names.line(cell), box, drawing::width);
             drawing.labelCentred(
                     box.centreX(), box.centreY(), label.text(), label.style(), Tint.of(ink), on);
         }

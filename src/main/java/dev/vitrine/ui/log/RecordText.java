@@ -5,6 +5,8 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.Event.SentRecord;
 import dev.vitrine.run.RecordRow;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /// The short text of a record on its cell, and the long one in its tip.
@@ -15,6 +17,19 @@ public final class RecordText {
     /// The dots that fill a value up to its size.
     private static final Pattern FILLING = Pattern.compile(" [.…]+$");
 
+    /// The end of a serialized number, as in `7 (long)`.
+    private static final Pattern TYPE =
+            Pattern.compile("(?<=\\d) \\((short|int|long|float|double)\\)$");
+
+    /// A name in JSON, a line break or a tab; or else a word, which is the group.
+    private static final Pattern WORD =
+            Pattern.compile(
+                    "\"[^\"]*+\"\\s*+:|\\\\[nrt]|"
+                            + "((?:[^\\s…:,;=\"{}\\[\\]\\\\]++|(?<=\\d)[:,](?=\\d))++)");
+
+    /// The characters of a key or a value in a tip. A click shows the rest.
+    private static final int TIP_CHARS_MAX = 80;
+
     private RecordText() {}
 
     /// The key; without one the first word of the content: `Ann` for `Ann: 2 pizzas`. A record
@@ -24,7 +39,10 @@ public final class RecordText {
             return "";
         }
         if (hasKey(row)) {
-            return row.key();
+            return withoutType(row.key());
+        }
+        if (row.isFromOutside() && !isTombstone(row)) {
+            return words(row).getFirst();
         }
         String content = content(row);
         if (content.isEmpty()) {
@@ -48,6 +66,29 @@ public final class RecordText {
                 : content(row);
     }
 
+    static String withoutType(String text) {
+        boolean mayHaveOne = text.endsWith(")");
+        return mayHaveOne ? TYPE.matcher(text).replaceFirst("") : text;
+    }
+
+    /// The words of a value, at least one. JSON has only those of its values.
+    static List<String> words(RecordRow row) {
+        String value = withoutType(row.value());
+        List<String> words =
+                WORD.matcher(value)
+                        .results()
+                        .map(found -> found.group(1))
+                        .filter(Objects::nonNull)
+                        .toList();
+        return words.isEmpty() ? List.of(value) : words;
+    }
+
+    /// As much of a text as a tip shows.
+    public static String brief(String text) {
+        boolean isLong = text.codePointCount(0, text.length()) > TIP_CHARS_MAX;
+        return isLong ? text.substring(0, text.offsetByCodePoints(0, TIP_CHARS_MAX)) + "…" : text;
+    }
+
     private static String firstWord(String content) {
         int end = 0;
         while (end < content.length() && !endsWord(content, end)) {
@@ -67,7 +108,7 @@ public final class RecordText {
         return !isInNumber && " :,;=".indexOf(text.charAt(at)) >= 0;
     }
 
-    static boolean hasKey(RecordRow row) {
+    public static boolean hasKey(RecordRow row) {
         return !row.key().isEmpty() && !row.key().equals(NO_KEY);
     }
 
@@ -103,7 +144,8 @@ public final class RecordText {
         if (row.control() != null || !hasKey(row)) {
             return "";
         }
-        return isTombstone(row) ? say("no value") : FILLING.matcher(content(row)).replaceFirst("");
+        String content = withoutType(content(row));
+        return isTombstone(row) ? say("no value") : FILLING.matcher(content).replaceFirst("");
     }
 
     /// `key Ann, "2 pizzas"`
@@ -111,11 +153,11 @@ public final class RecordText {
         if (row.control() != null) {
             return say("a control record, which consumers do not get");
         }
-        String key = hasKey(row) ? say("key %s", row.key()) : say("no key");
+        String key = hasKey(row) ? say("key %s", brief(row.key())) : say("no key");
         if (isTombstone(row)) {
             return say("%s, a tombstone: it deletes the key", key);
         }
         String content = content(row);
-        return content.isEmpty() ? key : key + ", " + content;
+        return content.isEmpty() ? key : key + ", " + brief(content);
     }
 }

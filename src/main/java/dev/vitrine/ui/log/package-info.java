@@ -9,7 +9,8 @@
 /// 2. [OffsetWindow]: the place of each offset. Its pitch decides the [Detail]. A [LogTrack] is a
 ///    window in a drawing.
 /// 3. [LogDrawing]: draws a row on a track, with `SmallCells` for bars and squares, and
-///    `NamedCells` for cells with a text ([RecordText], [CellLabel])
+///    `NamedCells` for cells with a text ([RecordText], [CellLabel], and `CellNames` with
+///    [DistinctTexts] for records that begin alike)
 /// 4. [LogLabels]: the numbers and words around the cells; [MarkNames]: the names of special
 ///    offsets below them
 /// 5. [SegmentBoxes], [EmptyPlaces], [DeletedPlaces], [OutOfDateWords]: signs that span several

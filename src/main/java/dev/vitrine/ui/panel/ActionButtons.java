@@ -12,10 +12,12 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.FrameText;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.view.logs.RecordActions;
 import dev.vitrine.workload.TransactionCall;
 
 import javafx.geometry.Insets;
@@ -134,13 +136,14 @@ final class ActionButtons extends VBox {
             case Subject.OfMember(String group, String member) ->
                     addOfClient(rows, clientOf(snapshot.group(group), member));
             case Subject.OfFrame(long number) -> addOfFrame(rows, snapshot.traffic().frame(number));
+            case Subject.OfTopic(String topic) ->
+                    addOfTopic(rows, topic, RecordActions.ANY_PARTITION);
+            case Subject.OfPartition(String topic, int partition) ->
+                    addOfTopic(rows, topic, partition);
+            case Subject.OfReplica(String topic, int partition, int _) ->
+                    addOfTopic(rows, topic, partition);
             case null -> {}
-            case Subject.OfTopic _,
-                    Subject.OfPartition _,
-                    Subject.OfReplica _,
-                    Subject.OfGroup _,
-                    Subject.OfMessage _,
-                    Subject.OfCluster _ -> {}
+            case Subject.OfGroup _, Subject.OfMessage _, Subject.OfCluster _ -> {}
         }
         // Nodes have this button in their own row; a frame's inspector already shows the reason.
         boolean asks =
@@ -157,6 +160,22 @@ final class ActionButtons extends VBox {
             shown = rows.wanted;
             getChildren().setAll(rows.made);
         }
+    }
+
+    private void addOfTopic(Rows rows, String name, int partition) {
+        TopicView topic = model.snapshot().topic(name);
+        if (topic == null) {
+            return;
+        }
+        if (!topic.internal()) {
+            String target =
+                    partition == RecordActions.ANY_PARTITION ? name : name + "-" + partition;
+            rows.add(
+                    english("Send a record…"),
+                    target,
+                    () -> actions.records().send(name, partition));
+        }
+        rows.add(english("Search…"), name, () -> actions.records().search(name));
     }
 
     // ---- nodes ---------------------------------------------------------------------------------

@@ -28,6 +28,7 @@ import javafx.util.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -82,7 +83,10 @@ public class AddForm extends VBox {
                 control.setMinWidth(USE_PREF_SIZE);
                 foot.getChildren().add(foot.getChildren().size() - 1, control);
             } else {
-                add(control.getId(), String.valueOf(control.getProperties().get(LABEL)), control);
+                add(
+                        control.getId(),
+                        Objects.toString(control.getProperties().get(LABEL), ""),
+                        control);
             }
         }
     }

@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.Futures;
+import dev.vitrine.workload.HandRecord;
 
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -15,6 +16,7 @@ import javafx.scene.layout.StackPane;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The small forms below the buttons that add or change something. One is open at a time.
@@ -77,6 +79,13 @@ public final class AddPopovers {
                 form,
                 () -> form.entered().rejection(snapshot.get()),
                 () -> actions.add(form.entered()));
+    }
+
+    /// @param send its result is like those of the [Actions]
+    public void record(
+            HandRecord first, Node button, Function<HandRecord, CompletableFuture<?>> send) {
+        RecordForm form = new RecordForm(first, snapshot);
+        show(button, form, form::rejection, () -> send.apply(form.entered()));
     }
 
     /// Changes a running producer.

@@ -13,7 +13,7 @@ public final class ChoiceField extends ComboBox<String> {
     }
 
     /// @param choices asked again whenever the list opens
-    void offer(Supplier<List<String>> choices, String value) {
+    public void offer(Supplier<List<String>> choices, String value) {
         offer(choices.get(), value);
         setOnShowing(event -> {
             List<String> now = choices.get();
@@ -24,7 +24,7 @@ public final class ChoiceField extends ComboBox<String> {
     }
 
     /// The chosen text; empty for none.
-    String chosen() {
+    public String chosen() {
         return getValue() == null ? "" : getValue();
     }
 

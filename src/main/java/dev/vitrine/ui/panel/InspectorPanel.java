@@ -16,6 +16,7 @@ import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.logs.CompactLogsView;
 import dev.vitrine.ui.view.logs.LogPort;
+import dev.vitrine.ui.view.logs.RecordActions;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.TransactionCall;
 
@@ -74,6 +75,8 @@ public final class InspectorPanel extends VBox {
 
         LogPort logs();
 
+        RecordActions records();
+
         /// The newest records below the high watermark in a partition's leader, newest first.
         /// Completes on the JavaFX thread; the message of a failure is a sentence.
         CompletableFuture<List<RecordRow>> newest(TopicPartition id);
@@ -100,6 +103,7 @@ public final class InspectorPanel extends VBox {
         this.forms = forms;
         buttons = new ActionButtons(model, actions, forms, "inspector");
         records = new RecordsPart(actions::newest);
+        records.setOnRecord(actions.records()::show);
         microscope =
                 new DrawingView(
                         new CompactLogsView(actions.logs(), this::redrawLogs),

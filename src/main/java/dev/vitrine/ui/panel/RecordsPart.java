@@ -6,8 +6,12 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.log.DistinctTexts;
+import dev.vitrine.ui.log.ShortRecords;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.Inspection.Table;
 import dev.vitrine.ui.model.TransactionPart;
@@ -23,9 +27,11 @@ import javafx.util.Duration;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The newest records of a partition. They are read when it is selected, when more are committed,
@@ -33,6 +39,11 @@ import java.util.function.Function;
 final class RecordsPart extends VBox {
     /// Minimum time between two reads.
     private static final Duration REREAD = Duration.seconds(1);
+
+    /// The characters that the columns have room for.
+    private static final DistinctTexts KEYS = DistinctTexts.ofChars(4);
+
+    private static final DistinctTexts VALUES = DistinctTexts.ofChars(14);
 
     private static final String READING = english("Reading …");
 
@@ -52,6 +63,7 @@ final class RecordsPart extends VBox {
     private long readTo = -1;
 
     private boolean reading;
+    private List<RecordRow> listed = List.of();
 
     RecordsPart(Function<TopicPartition, CompletableFuture<List<RecordRow>>> reader) {
         this.reader = reader;
@@ -70,6 +82,18 @@ final class RecordsPart extends VBox {
                     getChildren().clear();
                     read();
                 });
+    }
+
+    /// @param open gets the record whose offset is pressed
+    void setOnRecord(Consumer<RecordPlace> open) {
+        table.setOnRow(row -> {
+            if (log != null) {
+                RecordRow record = listed.get(row);
+                open.accept(
+                        new RecordPlace(
+                                log.id(), log.node(), record.offset(), record.leaderEpoch()));
+            }
+        });
     }
 
     void show(@Nullable PartitionView view) {
@@ -120,13 +144,14 @@ final class RecordsPart extends VBox {
                 (rows, failure) -> {
                     if (id.equals(shown)) {
                         reading = false;
-                        showRead(rows, failure);
+                        showRead(id, rows, failure);
                         readNews();
                     }
                 });
     }
 
-    private void showRead(@Nullable List<RecordRow> rows, @Nullable Throwable failure) {
+    private void showRead(
+            TopicPartition id, @Nullable List<RecordRow> rows, @Nullable Throwable failure) {
         if (failure != null || rows == null) {
             String why = failure == null ? null : failure.getMessage();
             state.setText(why == null ? say("The records can't be read now.") : why);
@@ -139,26 +164,31 @@ final class RecordsPart extends VBox {
                                     : "Kafka deleted the newest records."));
             getChildren().setAll(PanelParts.heading(say("records")), state, again);
         } else {
+            listed = rows;
+            ShortRecords texts = ShortRecords.of(rows, KEYS, VALUES);
+            Subject partition = new Subject.OfPartition(id.topic(), id.partition());
             table.show(
-                    Table.of(
+                    new Table(
                             say("newest records"),
                             List.of("#" + say("offset"), "#" + say("ep"), say("key"), say("value")),
-                            rows.stream().map(this::cells).toList()));
+                            rows.stream().map(row -> cells(row, texts)).toList(),
+                            0,
+                            Collections.nCopies(rows.size(), partition)));
             getChildren().setAll(table, again);
         }
     }
 
     /// A marker has no key or value to read. A record that is not committed says so before its
     /// value.
-    private List<String> cells(RecordRow row) {
+    private List<String> cells(RecordRow row, ShortRecords texts) {
         TransactionPart part = log == null ? TransactionPart.NONE : TransactionPart.of(log, row);
         String note = "(" + part.word() + ")";
         return List.of(
                 NumberFormats.grouped(row.offset()),
                 row.leaderEpoch() < 0 ? "–" : Integer.toString(row.leaderEpoch()),
-                part.isMarker() ? "" : row.key(),
+                part.isMarker() ? "" : texts.key(row),
                 part.isMarker()
                         ? note
-                        : part.isWithheld() ? note + " " + row.value() : row.value());
+                        : part.isWithheld() ? note + " " + texts.value(row) : texts.value(row));
     }
 }

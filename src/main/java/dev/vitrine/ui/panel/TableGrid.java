@@ -19,6 +19,7 @@ import javafx.scene.layout.VBox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /// A small table of texts. Cells are reused to avoid flicker.
 final class TableGrid extends VBox {
@@ -33,7 +34,7 @@ final class TableGrid extends VBox {
     private List<String> columns = List.of();
     private final List<List<Label>> cells = new ArrayList<>();
     private List<Subject> subjects = List.of();
-    private Consumer<Subject> onSelect = subject -> {};
+    private IntConsumer onRow = row -> {};
 
     TableGrid() {
         grid.getStyleClass().add(PanelStyles.TABLE);
@@ -44,7 +45,12 @@ final class TableGrid extends VBox {
 
     /// @param onSelect gets the subject of a row whose name is pressed
     void setOnSelect(Consumer<Subject> onSelect) {
-        this.onSelect = onSelect;
+        onRow = row -> onSelect.accept(subjects.get(row));
+    }
+
+    /// @param onRow gets the number of that row in place of its subject
+    void setOnRow(IntConsumer onRow) {
+        this.onRow = onRow;
     }
 
     void show(Table table) {
@@ -155,11 +161,11 @@ final class TableGrid extends VBox {
         cell.getStyleClass().add(PanelStyles.LINK);
         cell.setAccessibleRole(AccessibleRole.HYPERLINK);
         cell.setFocusTraversable(true);
-        cell.setOnMouseClicked(event -> onSelect.accept(subjects.get(row)));
+        cell.setOnMouseClicked(event -> onRow.accept(row));
         cell.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
                 event.consume();
-                onSelect.accept(subjects.get(row));
+                onRow.accept(row);
             }
         });
     }

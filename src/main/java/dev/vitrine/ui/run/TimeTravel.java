@@ -90,6 +90,15 @@ public final class TimeTravel implements AutoCloseable {
         return run instanceof LiveRun live ? Optional.of(live.latest()) : Optional.empty();
     }
 
+    /// The present of the shown run while its past is shown. Empty if that run has ended.
+    public Optional<RunData> present() {
+        return shown != null
+                        && run instanceof LiveRun live
+                        && branches.shown() == branches.running()
+                ? Optional.of(live.latest())
+                : Optional.empty();
+    }
+
     /// As [RunData#faults], for the shown moment.
     List<Fault> faults() {
         return shown != null ? pastFaults : data().map(RunData::faults).orElse(List.of());

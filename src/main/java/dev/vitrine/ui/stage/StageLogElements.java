@@ -15,6 +15,8 @@ import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogMark;
 import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.RecordLink;
+import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.model.TransactionPart;
@@ -23,8 +25,9 @@ import dev.vitrine.ui.theme.Ink;
 /// Describes a log with named cells for the mouse and for screen readers: each cell and each mark.
 /// It also writes how many records have no cell.
 public record StageLogElements(LogDrawing drawn) {
-    public void add() {
-        drawn.eachCell(this::cell);
+    /// @param isExplored whether a truncated record leads to itself, and not to its offset
+    public void add(boolean isExplored) {
+        drawn.eachCell((cell, box) -> cell(cell, box, isExplored));
         older();
         ReplicaView log = drawn.row().log();
         Box high = drawn.line(LogMark.HIGH_WATERMARK);
@@ -46,6 +49,31 @@ public record StageLogElements(LogDrawing drawn) {
         }
     }
 
+    /// Small cells have no names, and their elements only take clicks.
+    public void addLinks() {
+        ReplicaView log = drawn.row().log();
+        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
+        String prefix = drawn.row().id("square") + "-";
+        String tip = say("A record of %s. Click it to see it.", log.id());
+        drawn.eachCell((cell, box) -> {
+            if (cell.state() != RecordState.DELETED) {
+                String id = prefix + cell.offset() + (cell.ghost() == null ? "" : "-cut");
+                drawn.track()
+                        .drawing()
+                        .add(
+                                new DrawnElement(
+                                                id,
+                                                DrawnElement.Role.READING,
+                                                "",
+                                                "",
+                                                tip,
+                                                box,
+                                                replica)
+                                        .with(RecordLink.of(log, cell)));
+            }
+        });
+    }
+
     void add(String what, String text, String tip, Box box) {
         String id = drawn.row().id(what);
         drawn.track()
@@ -53,7 +81,7 @@ public record StageLogElements(LogDrawing drawn) {
                 .add(new DrawnElement(id, DrawnElement.Role.READING, text, "", tip, box));
     }
 
-    private void cell(Cell cell, Box box) {
+    private void cell(Cell cell, Box box, boolean isExplored) {
         ReplicaView log = drawn.row().log();
         RecordRow record = cell.record();
         Meaning meaning = meaning(cell);
@@ -62,6 +90,12 @@ public record StageLogElements(LogDrawing drawn) {
         tip += record == null ? "" : "\n" + RecordText.inTip(record);
         tip += meaning.text.isEmpty() ? "" : "\n" + meaning.text;
         tip += cell.part() == TransactionPart.NONE ? "" : "\n" + cell.part().text();
+        // Its offset does not name a truncated record, because another one may have it now.
+        DrawnElement.Value value =
+                isExplored && cell.ghost() != null
+                        ? RecordLink.of(log, cell)
+                        : SignMeaning.of(Sign.RECORDS, Ink.hueText(cell.hue()), replica)
+                                .at(cell.offset(), cell.offset() + 1);
         drawn.track()
                 .drawing()
                 .add(
@@ -75,12 +109,7 @@ public record StageLogElements(LogDrawing drawn) {
                                         tip,
                                         box,
                                         replica)
-                                .with(
-                                        SignMeaning.of(
-                                                        Sign.RECORDS,
-                                                        Ink.hueText(cell.hue()),
-                                                        replica)
-                                                .at(cell.offset(), cell.offset() + 1)));
+                                .with(value));
     }
 
     /// The state of a cell's element, and a line for its tip.

@@ -117,9 +117,12 @@ record StageLogs(
                 labelNamedCells(labels, room.box);
                 offsetsSign(drawn);
             }
-            new StageLogElements(drawn).add();
+            new StageLogElements(drawn).add(content.isExplored());
         } else {
             labelSmallCells(labels);
+            if (content.isExplored() && window.detail() == Detail.SQUARE) {
+                new StageLogElements(drawn).addLinks();
+            }
         }
         if (isLeftBehind && MissingRecords.count(new Replication(content, partition), log) == 0) {
             behind(labels, drawn, behind);

@@ -14,6 +14,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.TransactionCall;
@@ -154,6 +155,18 @@ final class SessionReplayStepsTest {
 
     private static List<List<Integer>> replicas(Step step) {
         return ((Action.CreateTopic) step.actions().getFirst()).topic().replicas();
+    }
+
+    @Test
+    void recordByHandIsSentAgainAfterItsTopicIsCreated() {
+        Action send = new Action.SendRecord(new HandRecord("orders", 0, null, "soup", List.of()));
+        appears("orders", 1);
+        execute(send);
+        holds("orders", 1);
+
+        assertThat(again().getFirst().actions())
+                .extracting(Action::text)
+                .containsExactly("create topic orders", send.text());
     }
 
     @Test

@@ -2,10 +2,13 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.log.RecordLink;
 import dev.vitrine.ui.stage.StageButton;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.ZoomLevel;
@@ -43,6 +46,18 @@ class ExploredStageTest {
     private Drawing draw(double width, double height, @Nullable Subject selection) {
         Exhibit exhibit = Exhibit.of(() -> stage, "", "", script, null, width, height);
         return Canned.draw(stage, exhibit, selection, width, height, Theme.LIGHT);
+    }
+
+    @Test
+    void smallCellLeadsToItsRecord() {
+        orders(6);
+        stage.choose(ZoomLevel.LANES);
+        Drawing drawing = draw(700, 630, null);
+        Box cell = Objects.requireNonNull(drawing.element("square-orders-1@2-4")).bounds();
+
+        assertThat(Objects.requireNonNull(drawing.at(cell.centreX(), cell.centreY())).value())
+                .isEqualTo(
+                        new RecordLink(new RecordPlace(new TopicPartition("orders", 1), 2, 4, 0)));
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ClusterCounts;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.LogRange;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.run.RecordRow.Control;
 import dev.vitrine.ui.Fx;
@@ -22,6 +23,7 @@ import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.logs.CompactLogsView;
 import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.ui.view.logs.LogsView;
+import dev.vitrine.ui.view.logs.RecordFateText;
 import dev.vitrine.ui.view.logs.StageRecords;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
@@ -125,6 +127,34 @@ final class TransactionRecordsTest {
                         "Offset 5, committed");
         assertThat(element(drawing, "cell-1-0").tip()).doesNotContain(" committed");
         assertThat(element(drawing, "cell-1-4").tip()).doesNotContain(" committed");
+    }
+
+    @Test
+    void wholeRecordHasTheFateOfItsRow() {
+        RecordFateText fates = new RecordFateText(new Logs(), ZoneOffset.UTC);
+
+        assertThat(ROWS)
+                .extracting(
+                        row -> fates.at(script.snapshot(), place(row.offset()), row, false).text())
+                .containsExactly(
+                        "aborted",
+                        "abort marker",
+                        "committed",
+                        "commit marker",
+                        "open",
+                        "committed");
+    }
+
+    @Test
+    void recordThatWasNotRecordedIsNotCalledCommitted() {
+        RecordFateText fates = new RecordFateText(new Logs(), ZoneOffset.UTC);
+
+        assertThat(fates.at(script.snapshot(), place(0), RecordRow.unknown(0, 0), false).text())
+                .isEqualTo("on all in-sync replicas");
+    }
+
+    private static RecordPlace place(long offset) {
+        return new RecordPlace(new TopicPartition("pay", 0), 1, offset, 0);
     }
 
     @Test

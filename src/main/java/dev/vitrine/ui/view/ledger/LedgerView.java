@@ -52,6 +52,7 @@ public final class LedgerView implements View {
     private final LedgerPort port;
     private final Consumer<RecordHighlight> onMark;
     private final List<Node> tools;
+    private RecordHighlight own = RecordHighlight.NONE;
     private RecordHighlight highlight = RecordHighlight.NONE;
     private @Nullable CountedRecords marked;
     private @Nullable Seen seen;
@@ -107,17 +108,23 @@ public final class LedgerView implements View {
         if (!(element.value() instanceof CountedRecords records)) {
             return false;
         }
-        if (records.equals(marked) && !highlight.isEmpty()) {
+        if (records.equals(markedNow())) {
             onMark.accept(RecordHighlight.NONE);
             return true;
         }
         marked = records;
-        onMark.accept(
+        own =
                 marks(
                         say("%s from %s", element.text(), records.producer()),
                         records.areLost(),
-                        port.fates(records::includes)));
+                        port.fates(records::includes));
+        onMark.accept(own);
         return true;
+    }
+
+    /// The count whose records are highlighted. A record that is shown whole is highlighted, too.
+    private @Nullable CountedRecords markedNow() {
+        return !highlight.isEmpty() && highlight.equals(own) ? marked : null;
     }
 
     /// Only records with a known offset can be highlighted.
@@ -201,8 +208,7 @@ public final class LedgerView implements View {
                     say("Vitrine's own clients have not sent or read any records yet."));
             return builder.drawing(input.width(), input.height());
         }
-        LedgerDrawing blocks =
-                new LedgerDrawing(builder, input, highlight.isEmpty() ? null : marked);
+        LedgerDrawing blocks = new LedgerDrawing(builder, input, markedNow());
         double y = MARGIN / 2;
         for (ProducerReport producer : report.producers()) {
             y = blocks.producer(producer, y) + BLOCK_GAP;

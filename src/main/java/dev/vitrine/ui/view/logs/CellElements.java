@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.RecordLink;
 import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.model.TransactionPart;
@@ -37,7 +38,7 @@ record CellElements(DrawingBuilder drawing, LogRow row, RecordFateText fates) {
                                 cell.isDuplicate() ? "DUPLICATE" : cell.state().name(),
                                 tip.toString(),
                                 box)
-                        .with(new RecordOffset(cell.offset())));
+                        .with(RecordLink.of(row.log(), cell)));
     }
 
     private String inTheLog(Cell cell) {

@@ -1,10 +1,8 @@
 package dev.vitrine.ui.view.logs;
 
-import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -12,27 +10,23 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.text.Texts;
-import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.TextMeasure;
-import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.OffsetWindow;
-import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.LiveText;
+import dev.vitrine.ui.log.RecordLink;
 import dev.vitrine.ui.theme.Palette;
-import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.View;
-import dev.vitrine.ui.view.logs.LogsDrawing.Density;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,33 +41,11 @@ import java.util.function.LongSupplier;
 ///
 /// It shows the partition that was selected last.
 public final class LogsView implements View {
-    private static final double MARGIN = 16;
-    private static final double NAME_WIDTH = 148;
-    private static final double TITLE = 24;
-    private static final double SENTENCE = 18;
-    private static final double CELL_MIN = 18;
-    private static final double CELL_MAX = 34;
-
-    /// The room below the rows.
-    private static final double FOOT = 60;
-
-    /// On a lower tab rows have one line.
-    private static final double LOW_BELOW = 220;
-
-    /// From this width on the table is at the right, otherwise below.
-    private static final double BESIDE_FROM = 1_080;
-
-    private static final double TABLE_SHARE = 0.38;
-    private static final double TABLE_MAX = 640;
-    private static final double ZOOM_BUTTON = 1.44;
-
     /// One of this many columns may show records that are not read yet.
     private static final int UNREAD_PART = 4;
 
     /// How many records are shown before one that was chosen elsewhere.
     private static final int RECORDS_BEFORE = 3;
-
-    private static final Tint GROUND = Tint.of(Ink.STAGE);
 
     private final LogReadCache cache;
     private final RecordFateText fates;
@@ -81,7 +53,12 @@ public final class LogsView implements View {
     private final List<Node> tools;
     private Runnable onChange = () -> {};
     private @Nullable TopicPartition shown;
+    private @Nullable RecordActions actions;
     private @Nullable Long chosen;
+
+    /// The record at the chosen offset that is shown whole.
+    private @Nullable RecordPlace opened;
+
     private RecordHighlight highlight = RecordHighlight.NONE;
     private long highWatermark;
     private boolean fits = true;
@@ -99,60 +76,18 @@ public final class LogsView implements View {
     LogsView(LogPort port, ZoneId zone, LongSupplier nanos) {
         cache = new LogReadCache(port, nanos);
         fates = new RecordFateText(port, zone);
-        tools =
-                List.of(
-                        tool(
-                                "start",
-                                english("Log start"),
-                                english("Go to the first offset (Home)"),
-                                this::toStart),
-                        tool(
-                                "high-watermark",
-                                english("High watermark"),
-                                english("Go to the high watermark"),
-                                this::toHighWatermark),
-                        tool(
-                                "end",
-                                english("End"),
-                                english("Go to the end of the log and follow it (End)"),
-                                view::followEnd),
-                        tool(
-                                "closer",
-                                "+",
-                                english(
-                                        OperatingSystem.isMac()
-                                                ? "Wider cells (pinch, or +)"
-                                                : "Wider cells (Ctrl + wheel, or +)"),
-                                () -> view.zoom(ZOOM_BUTTON, 0)),
-                        tool(
-                                "farther",
-                                "−",
-                                english(
-                                        OperatingSystem.isMac()
-                                                ? "Narrower cells (pinch, or −)"
-                                                : "Narrower cells (Ctrl + wheel, or −)"),
-                                () -> view.zoom(1 / ZOOM_BUTTON, 0)));
+        tools = new LogsTools(view, () -> highWatermark, this::look).buttons();
     }
 
-    private Button tool(String id, String words, String tip, Runnable action) {
-        Button button = new Button();
-        LiveText.setText(button, words);
-        button.setId("microscope-" + id);
-        LiveText.setAccessibleTip(button, tip);
-        button.setOnAction(event -> {
-            action.run();
-            looks++;
-            onChange.run();
-        });
-        return button;
+    private void look() {
+        looks++;
+        onChange.run();
     }
 
-    private void toStart() {
-        view.show(0);
-    }
-
-    private void toHighWatermark() {
-        view.reveal(highWatermark);
+    /// From now on a click shows a record, and the table has links to search and to send.
+    public void setActions(RecordActions actions) {
+        this.actions = actions;
+        looks++;
     }
 
     @Override
@@ -204,22 +139,62 @@ public final class LogsView implements View {
     }
 
     @Override
+    public boolean isButton(DrawnElement element) {
+        return actions != null && element.value() != null && element.subject() == null;
+    }
+
+    @Override
     public boolean pressed(DrawnElement element) {
-        if (!(element.value() instanceof RecordOffset(long offset))) {
-            return false;
+        switch (element.value()) {
+            case RecordOffset(long offset) -> toggle(offset);
+            case RecordLink(RecordPlace place) when actions == null -> toggle(place.offset());
+            case RecordLink(RecordPlace place) when place.equals(opened) -> close();
+            case RecordLink(RecordPlace place) -> open(place);
+            case TableLinks.Search(String topic) when actions != null -> actions.search(topic);
+            case TableLinks.Send(TopicPartition id) when actions != null ->
+                    actions.send(id.topic(), id.partition());
+            case null, default -> {
+                return false;
+            }
         }
-        chosen = chosen != null && chosen == offset ? null : Long.valueOf(offset);
-        view.reveal(offset);
         looks++;
         return true;
     }
 
-    /// Shows a record, and chooses it as a click does.
-    public void choose(TopicPartition id, long offset) {
-        shown = id;
-        chosen = offset;
-        view.show(Math.max(0, offset - RECORDS_BEFORE));
-        looks++;
+    private void toggle(long offset) {
+        chosen = chosen != null && chosen == offset ? null : Long.valueOf(offset);
+        opened = null;
+        view.reveal(offset);
+    }
+
+    private void open(RecordPlace place) {
+        chosen = place.offset();
+        opened = place;
+        view.reveal(place.offset());
+        Objects.requireNonNull(actions).show(place);
+    }
+
+    private void close() {
+        chooseNothing();
+        Objects.requireNonNull(actions).hide();
+    }
+
+    /// Scrolls to a record that is shown whole, and marks it.
+    public void choose(RecordPlace place) {
+        if (!place.equals(opened)) {
+            shown = place.id();
+            chosen = place.offset();
+            opened = place;
+            view.show(Math.max(0, place.offset() - RECORDS_BEFORE));
+            look();
+        }
+    }
+
+    /// The record was closed.
+    public void chooseNothing() {
+        chosen = null;
+        opened = null;
+        look();
     }
 
     // ---- drawing -------------------------------------------------------------------------------
@@ -267,13 +242,15 @@ public final class LogsView implements View {
             return builder.drawing(input.width(), input.height());
         }
         ReplicaComparison comparison = ReplicaComparison.of(snapshot, partition);
-        Layout layout = layout(input, comparison, comparison.end());
+        highWatermark = comparison.highWatermark();
+        LogsPage.Layout layout = LogsPage.layout(input, comparison, view, comparison.end());
         if (reveals(input.highlight(), comparison)) {
-            layout = layout(input, comparison, comparison.end());
+            layout = LogsPage.layout(input, comparison, view, comparison.end());
         }
-        read(comparison, layout.window);
+        read(comparison, layout.window());
         if (view.follows()) {
-            layout = layout(input, comparison, followed(comparison, input, layout.window));
+            long end = followed(comparison, input, layout.window());
+            layout = LogsPage.layout(input, comparison, view, end);
         }
         Seen now =
                 new Seen(
@@ -292,9 +269,19 @@ public final class LogsView implements View {
         Seen before = seen;
         if (before == null || !before.isSame(now)) {
             seen = now;
-            drawing = draw(input, measure, comparison, layout);
+            drawing =
+                    new LogsPage(cache, fates, chosen, view.follows(), links(snapshot, partition))
+                            .draw(input, measure, comparison, layout);
+            fits = drawing.height() <= input.height();
         }
         return drawing;
+    }
+
+    private @Nullable TableLinks links(Snapshot snapshot, PartitionView partition) {
+        TopicView topic = snapshot.topic(partition.id().topic());
+        return actions == null || topic == null
+                ? null
+                : new TableLinks(partition.id(), !topic.internal());
     }
 
     /// Scrolls to new highlighted records.
@@ -316,6 +303,7 @@ public final class LogsView implements View {
         if (!Objects.equals(id, shown)) {
             shown = id;
             chosen = null;
+            opened = null;
             highlight = RecordHighlight.NONE;
             view.followEnd();
         }
@@ -357,17 +345,10 @@ public final class LogsView implements View {
         return partition.lost().stream().mapToLong(Range::size).sum();
     }
 
-    private record Layout(
-            OffsetWindow window,
-            double right,
-            double cellHeight,
-            Density density,
-            boolean beside) {}
-
     /// The end of the shown offsets while the view follows the log end. If the log grows faster
     /// than it is read, it is shown up to a few columns after the last read.
     private long followed(ReplicaComparison comparison, DrawingInput input, OffsetWindow newest) {
-        Row row = listed(comparison, input.selection());
+        Row row = LogsPage.listed(comparison, input.selection());
         ReplicaView log = row == null || !row.up() ? null : row.log();
         if (log == null) {
             return comparison.end();
@@ -378,156 +359,11 @@ public final class LogsView implements View {
                 : Math.min(comparison.end(), read + newest.columns() / UNREAD_PART);
     }
 
-    /// @param end one past the last offset that is shown while the view follows the log end
-    private Layout layout(DrawingInput input, ReplicaComparison comparison, long end) {
-        boolean beside = input.width() >= BESIDE_FROM;
-        double table = beside ? Math.min(TABLE_MAX, input.width() * TABLE_SHARE) : 0;
-        double right = input.width() - MARGIN - (beside ? table + MARGIN * 1.5 : 0);
-        double x = MARGIN + NAME_WIDTH;
-        OffsetWindow window = view.scope(x, right - x, comparison.start(), end);
-        highWatermark = comparison.highWatermark();
-        int rows = Math.max(1, comparison.rows().size());
-        Density density = input.height() < LOW_BELOW ? Density.LOW : Density.ROOMY;
-        double room = input.height() - 2 * MARGIN - TITLE - FOOT - SENTENCE;
-        double extra = density.above() + density.gap();
-        double cell = Math.clamp(room / rows - extra, CELL_MIN, CELL_MAX);
-        return new Layout(window, right, Math.floor(cell), density, beside);
-    }
-
     private void read(ReplicaComparison comparison, OffsetWindow window) {
         for (Row row : comparison.rows()) {
             if (row.log() != null) {
                 cache.want(row.log(), row.up(), window.from(), window.to());
             }
         }
-    }
-
-    private Drawing draw(
-            DrawingInput input, TextMeasure measure, ReplicaComparison comparison, Layout layout) {
-        DrawingBuilder builder = new DrawingBuilder(measure);
-        OffsetWindow window = layout.window;
-        title(builder, input.palette(), comparison, layout);
-        double y =
-                new LogsDrawing(
-                                builder,
-                                input,
-                                comparison,
-                                window,
-                                cache,
-                                fates,
-                                MARGIN,
-                                layout.cellHeight,
-                                layout.density,
-                                chosen,
-                                GROUND)
-                        .draw(MARGIN / 2 + TITLE);
-        y += 6;
-        for (LogExplanations.Remark remark :
-                LogExplanations.of(input.snapshot(), comparison, gaps(comparison, window))) {
-            remark(builder, remark, layout.right, y);
-            y += SENTENCE;
-        }
-        Row row = listed(comparison, input.selection());
-        if (row != null) {
-            Box box =
-                    layout.beside
-                            ? new Box(
-                                    layout.right + MARGIN * 1.5,
-                                    MARGIN / 2,
-                                    input.width() - layout.right - MARGIN * 2.5,
-                                    Math.max(input.height(), y) - MARGIN)
-                            : new Box(
-                                    MARGIN,
-                                    y + 8,
-                                    input.width() - 2 * MARGIN,
-                                    input.height() - y - 8 - MARGIN);
-            RecordTable table = new RecordTable(builder, comparison, window, fates, chosen, GROUND);
-            y = Math.max(y, table.draw(row, cache.of(row.node()), box));
-        }
-        double height = Math.max(input.height(), y + MARGIN / 2);
-        fits = height <= input.height();
-        return builder.drawing(input.width(), height);
-    }
-
-    /// The selected replica, else the leader, else the first one.
-    private static @Nullable Row listed(ReplicaComparison comparison, @Nullable Subject selection) {
-        if (selection instanceof Subject.OfReplica of) {
-            Row row = comparison.row(of.node());
-            if (row != null && comparison.partition().id().topic().equals(of.topic())) {
-                return row;
-            }
-        }
-        Row leader = comparison.leader();
-        return leader != null || comparison.rows().isEmpty()
-                ? leader
-                : comparison.rows().getFirst();
-    }
-
-    private long gaps(ReplicaComparison comparison, OffsetWindow window) {
-        Row leader = comparison.leader();
-        if (leader == null || leader.log() == null) {
-            return 0;
-        }
-        long gaps = 0;
-        for (long offset = Math.max(window.from(), leader.log().logStartOffset());
-                offset < Math.min(window.to(), leader.log().compactedTo());
-                offset++) {
-            gaps += cache.of(leader.node()).isGap(offset) ? 1 : 0;
-        }
-        return gaps;
-    }
-
-    private static void remark(
-            DrawingBuilder builder, LogExplanations.Remark remark, double right, double y) {
-        String words = builder.fit(remark.text(), right - MARGIN, TextStyle.BODY);
-        double end =
-                builder.label(
-                        MARGIN,
-                        y + SENTENCE / 2,
-                        words,
-                        TextStyle.BODY,
-                        remark.bad() ? Ink.DANGER_TEXT : Ink.MUTED,
-                        GROUND);
-        builder.add(
-                new DrawnElement(
-                        "remark-" + Math.round(y),
-                        DrawnElement.Role.NOTE,
-                        remark.text(),
-                        remark.bad() ? "BAD" : "PLAIN",
-                        remark.text(),
-                        new Box(MARGIN, y, end - MARGIN, SENTENCE)));
-    }
-
-    private void title(
-            DrawingBuilder builder, Palette palette, ReplicaComparison comparison, Layout layout) {
-        double y = MARGIN / 2 + TITLE / 2 - 2;
-        PartitionView partition = comparison.partition();
-        double x =
-                builder.label(
-                        MARGIN, y, partition.id().toString(), TextStyle.TITLE, Ink.TEXT, GROUND);
-        String state =
-                (partition.isOffline()
-                                ? say("no leader, epoch %s", partition.leaderEpoch())
-                                : say(
-                                        "leader broker %s, epoch %s",
-                                        partition.leader(), partition.leaderEpoch()))
-                        + " · "
-                        + say(
-                                "in sync %s",
-                                partition.isr().isEmpty()
-                                        ? say("none")
-                                        : String.join(
-                                                ", ",
-                                                partition.isr().stream()
-                                                        .map(String::valueOf)
-                                                        .toList()))
-                        + (view.follows() ? " · " + say("following the end") : "")
-                        + (highlight.of(partition.id()).isEmpty()
-                                ? ""
-                                : " · " + say("highlighted: %s", highlight.what()));
-        String fitting = builder.fit(state, layout.right - x - 14, TextStyle.BODY);
-        x = builder.label(x + 14, y, fitting, TextStyle.BODY, Ink.MUTED, GROUND);
-        new LogLegend(builder, palette, comparison, cache, layout.window, GROUND)
-                .draw(x + 20, layout.right, y);
     }
 }

@@ -2,7 +2,18 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.Ghost;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.RecordState;
+import dev.vitrine.ui.log.RecordText;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.workload.RecordFate;
 
 import org.jspecify.annotations.Nullable;
@@ -18,7 +29,7 @@ public final class RecordFateText {
     private final DateTimeFormatter time;
 
     /// @param zone of the times shown
-    RecordFateText(LogPort port, ZoneId zone) {
+    public RecordFateText(LogPort port, ZoneId zone) {
         this.port = port;
         this.time = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(zone);
     }
@@ -85,6 +96,87 @@ public final class RecordFateText {
         return words.toString();
     }
 
+    /// The fate of a record in a log, in a few words.
+    String inLog(@Nullable ReplicaView log, RecordState state, RecordRow record) {
+        String known = inBrief(record);
+        if (log != null && state == RecordState.COMMITTED) {
+            TransactionPart part = TransactionPart.of(log, record);
+            if (part.isWithheld() || part.isMarker()) {
+                return part.word();
+            }
+            // Only the record says to which transaction it belongs.
+            boolean mayBeAborted = !record.isKnown() && !log.transactions().isEmpty();
+            if (mayBeAborted
+                    || (known.isEmpty() && TransactionPart.mayBeForgotten(log, record.offset()))) {
+                return say("on all in-sync replicas");
+            }
+        }
+        return switch (state) {
+            case COMMITTED -> known.isEmpty() ? say("committed") : known;
+            case UNCOMMITTED ->
+                    known.isEmpty() ? say("not committed") : say("not committed, %s", known);
+            case DIVERGED -> say("will be cut off");
+            case LOST -> say("acknowledged, LOST");
+            case TRUNCATED, DELETED -> say("stored, then deleted");
+        };
+    }
+
+    /// The fate of a record that was read at any moment.
+    ///
+    /// @param text as in the table
+    /// @param part [TransactionPart#NONE] while the record is not in the log
+    public record Fate(String text, TransactionPart part, Severity severity) {}
+
+    /// @param isRemoved whether compaction has removed it
+    public Fate at(Snapshot snapshot, RecordPlace place, RecordRow record, boolean isRemoved) {
+        PartitionView partition = snapshot.partition(place.id().topic(), place.id().partition());
+        ReplicaComparison comparison =
+                partition == null ? null : ReplicaComparison.of(snapshot, partition);
+        ReplicaComparison.Row row = comparison == null ? null : comparison.row(place.node());
+        LogRow cells = comparison == null || row == null ? null : comparison.logRow(row, null);
+        if (cells == null) {
+            return notThere();
+        }
+        ReplicaView log = cells.log();
+        long offset = place.offset();
+        if (offset >= log.logEndOffset() || !place.isOfEpoch(log.epochAt(offset))) {
+            return truncated(log, place);
+        }
+        boolean isGap = isRemoved && offset < log.compactedTo();
+        RecordState state = isGap ? RecordState.DELETED : cells.state(offset);
+        TransactionPart part = TransactionPart.of(log, record);
+        Severity severity =
+                switch (state) {
+                    case LOST, DIVERGED -> Severity.BAD;
+                    case UNCOMMITTED -> Severity.WARNING;
+                    case TRUNCATED, DELETED -> Severity.PLAIN;
+                    case COMMITTED ->
+                            part == TransactionPart.ABORTED
+                                    ? Severity.BAD
+                                    : part == TransactionPart.OPEN
+                                            ? Severity.WARNING
+                                            : Severity.PLAIN;
+                };
+        return new Fate(inLog(log, state, record), part, severity);
+    }
+
+    private static Fate truncated(ReplicaView log, RecordPlace place) {
+        for (Ghost ghost : log.ghosts().reversed()) {
+            if (ghost.range().contains(place.offset())
+                    && place.isOfEpoch(ghost.epochAt(place.offset()))) {
+                boolean lost = Range.contains(ghost.lost(), place.offset());
+                String text = say(lost ? "acknowledged, then cut off: LOST" : "cut off");
+                return new Fate(text, TransactionPart.NONE, Severity.BAD);
+            }
+        }
+        return notThere();
+    }
+
+    private static Fate notThere() {
+        return new Fate(
+                say("not in this log at this moment"), TransactionPart.NONE, Severity.PLAIN);
+    }
+
     String time(RecordRow row) {
         return row.timestampMs() < 0 ? "–" : time.format(Instant.ofEpochMilli(row.timestampMs()));
     }
@@ -92,16 +184,19 @@ public final class RecordFateText {
     /// Everything about a record, on a few lines.
     String text(RecordRow row) {
         StringBuilder words = new StringBuilder();
-        words.append(row.control() == null ? say("key %s", row.key()) : say("control record"));
+        words.append(
+                row.control() == null
+                        ? say("key %s", RecordText.brief(row.key()))
+                        : say("control record"));
         if (row.control() == null) {
-            words.append("\n" + say("value %s", row.value()));
+            words.append("\n" + say("value %s", RecordText.brief(row.value())));
         }
         words.append("\n").append(time(row));
         if (!row.producer().isEmpty()) {
             words.append(", ").append(row.producer());
         }
         if (!row.headers().isEmpty()) {
-            words.append("\n" + say("headers %s", row.headers()));
+            words.append("\n" + say("headers %s", RecordText.brief(row.headers())));
         }
         if (row.id() != null) {
             words.append('\n').append(row.id());

@@ -2,7 +2,9 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
@@ -10,10 +12,12 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.DistinctTexts;
 import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.RecordLink;
 import dev.vitrine.ui.log.RecordState;
-import dev.vitrine.ui.model.TransactionPart;
+import dev.vitrine.ui.log.ShortRecords;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.LogReadCache.Reading;
@@ -26,12 +30,15 @@ import java.util.List;
 import java.util.NavigableMap;
 
 /// Lists one replica's records, newest first: as many as fit, including the chosen one.
+///
+/// @param links null where records cannot be searched or sent
 record RecordTable(
         DrawingBuilder drawing,
         ReplicaComparison comparison,
         OffsetWindow window,
         RecordFateText fates,
         @Nullable Long chosen,
+        @Nullable TableLinks links,
         Tint ground) {
     private static final double LINE = 18;
     private static final double HEAD = 20;
@@ -39,16 +46,19 @@ record RecordTable(
     private static final double EPOCH = 30;
     private static final double TIME = 94;
     private static final double GAP = 10;
+    private static final double CELL_AIR = 4;
     private static final int ROWS_MIN = 5;
 
     /// @return its lower end
     double draw(Row row, Reading reading, Box box) {
         double y = box.y();
         String whose = say(row.up() ? "log of broker %s" : "log of broker %s (down)", row.node());
+        Box heading = new Box(box.x(), y, box.width(), HEAD);
+        double room = box.width() - (links == null ? 0 : links.draw(drawing, heading, ground));
         drawing.label(
                 box.x(),
                 y + HEAD / 2,
-                drawing.fit(say("RECORDS · %s", whose), box.width(), TextStyle.SMALL_STRONG),
+                drawing.fit(say("RECORDS · %s", whose), room, TextStyle.SMALL_STRONG),
                 TextStyle.SMALL_STRONG,
                 Ink.MUTED,
                 ground);
@@ -61,8 +71,10 @@ record RecordTable(
         y += HEAD;
         int fitting = Math.max(ROWS_MIN, (int) ((box.bottom() - y) / LINE));
         List<RecordRow> rows = shown(reading, fitting);
+        ShortRecords texts =
+                ShortRecords.of(rows, shortener(columns.key), shortener(columns.value));
         for (RecordRow record : rows) {
-            line(row, record, columns, y, box);
+            line(row, record, texts, columns, y, box);
             y += LINE;
         }
         if (rows.isEmpty()) {
@@ -71,6 +83,10 @@ record RecordTable(
             y += LINE;
         }
         return y;
+    }
+
+    private DistinctTexts shortener(double width) {
+        return new DistinctTexts(width - CELL_AIR, letter -> drawing.width(letter, TextStyle.MONO));
     }
 
     /// Why there is nothing to list.
@@ -147,7 +163,8 @@ record RecordTable(
         return newest.subList(from, Math.min(newest.size(), from + fitting));
     }
 
-    private void line(Row row, RecordRow record, Columns columns, double y, Box box) {
+    private void line(
+            Row row, RecordRow record, ShortRecords texts, Columns columns, double y, Box box) {
         double centre = y + LINE / 2;
         Box place = new Box(box.x(), y, box.width(), LINE);
         boolean isChosen = chosen != null && chosen == record.offset();
@@ -166,11 +183,13 @@ record RecordTable(
                 Ink.hueText(Ink.hueOfEpoch(record.leaderEpoch())),
                 on);
         cell(columns.timeX(), centre, TIME, fates.time(record), Ink.MUTED, on);
-        cell(columns.keyX(), centre, columns.key, record.key(), Ink.TEXT, on);
-        String value = record.control() == null ? record.value() : say("(control record)");
+        cell(columns.keyX(), centre, columns.key, texts.key(record), Ink.TEXT, on);
+        String value = record.control() == null ? texts.value(record) : say("(control record)");
         cell(columns.valueX(), centre, columns.value, value, Ink.TEXT, on);
-        String fate = fate(row.log(), state, record);
+        String fate = fates.inLog(row.log(), state, record);
         cell(columns.fateX(), centre, columns.fate, fate, ink(state), on);
+        TopicPartition id = comparison.partition().id();
+        RecordPlace at = new RecordPlace(id, row.node(), record.offset(), record.leaderEpoch());
         drawing.add(
                 new DrawnElement(
                                 "record-" + record.offset(),
@@ -183,11 +202,11 @@ record RecordTable(
                                         fate,
                                         fates.text(record)),
                                 place)
-                        .with(new RecordOffset(record.offset())));
+                        .with(new RecordLink(at)));
     }
 
     private void cell(double x, double y, double width, String text, Ink ink, Tint on) {
-        String fitting = drawing.fit(text, width - 4, TextStyle.MONO);
+        String fitting = drawing.fit(text, width - CELL_AIR, TextStyle.MONO);
         drawing.label(x, y, fitting, TextStyle.MONO, ink, on);
     }
 
@@ -196,27 +215,6 @@ record RecordTable(
             case COMMITTED, TRUNCATED, DELETED -> Ink.MUTED;
             case UNCOMMITTED -> Ink.TEXT;
             case DIVERGED, LOST -> Ink.DANGER_TEXT;
-        };
-    }
-
-    private String fate(@Nullable ReplicaView log, RecordState state, RecordRow record) {
-        String known = fates.inBrief(record);
-        if (log != null && state == RecordState.COMMITTED) {
-            TransactionPart part = TransactionPart.of(log, record);
-            if (part.isWithheld() || part.isMarker()) {
-                return part.word();
-            }
-            if (known.isEmpty() && TransactionPart.mayBeForgotten(log, record.offset())) {
-                return say("on all in-sync replicas");
-            }
-        }
-        return switch (state) {
-            case COMMITTED -> known.isEmpty() ? say("committed") : known;
-            case UNCOMMITTED ->
-                    known.isEmpty() ? say("not committed") : say("not committed, %s", known);
-            case DIVERGED -> say("will be cut off");
-            case LOST -> say("acknowledged, LOST");
-            case TRUNCATED, DELETED -> say("stored, then deleted");
         };
     }
 }

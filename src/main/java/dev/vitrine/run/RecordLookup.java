@@ -1,0 +1,77 @@
+package dev.vitrine.run;
+
+import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.recording.Recording;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Comparator;
+import java.util.List;
+
+/// Finds one record with all its bytes: in its log, else in that of another replica, else in the
+/// recording. So it also finds records that were truncated, or whose broker is down.
+///
+/// @param snapshot of the same moment as `data`
+public record RecordLookup(RunData data, Snapshot snapshot, Recording recording) {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordLookup.class);
+
+    /// @param isRemoved whether compaction has removed it from its log
+    public record Found(LoggedRecord record, RecordRow row, boolean isRemoved) {}
+
+    /// Blocks.
+    ///
+    /// @return null if nothing has the record
+    public @Nullable Found find(RecordPlace place) {
+        TopicView topic = snapshot.topic(place.id().topic());
+        PartitionView partition = snapshot.partition(place.id().topic(), place.id().partition());
+        if (topic == null || partition == null) {
+            return null;
+        }
+        long offset = place.offset();
+        boolean isRemoved = false;
+        for (ReplicaView log : readable(data, snapshot, partition, place.node())) {
+            try {
+                for (LoggedRecord record :
+                        data.wholeRecords(place.id(), log.node(), offset, 1).records()) {
+                    if (record.offset() == offset && place.isOfEpoch(record.leaderEpoch())) {
+                        return new Found(record, data.row(record), isRemoved);
+                    }
+                }
+                isRemoved |= log.node() == place.node() && offset < log.compactedTo();
+            } catch (RuntimeException e) {
+                LOG.debug("Node {} did not answer with a record", log.node(), e);
+            }
+        }
+        LoggedRecord recorded =
+                recording
+                        .wholeRecords(
+                                topic.topicId(),
+                                place.id().partition(),
+                                offset,
+                                offset + 1,
+                                _ -> place.leaderEpoch())
+                        .get(offset);
+        return recorded == null ? null : new Found(recorded, data.row(recorded), isRemoved);
+    }
+
+    /// The logs of a partition that can be read. A recording also has those of nodes that are down.
+    ///
+    /// @param first the node whose log is first, if it is among them
+    static List<ReplicaView> readable(
+            RunData data, Snapshot snapshot, PartitionView partition, int first) {
+        return partition.logs().stream()
+                .filter(log -> {
+                    NodeView node = snapshot.node(log.node());
+                    return data.run() instanceof RecordedRun || (node != null && node.isUp());
+                })
+                .sorted(Comparator.comparing(log -> log.node() != first))
+                .toList();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.vitrine.ui.record;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.run.RecordSearch;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.log.RecordText;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The result of a search as text.
+final class SearchText {
+    private static final long MEGABYTE = 1_000_000;
+
+    /// The partitions that are named as unread.
+    private static final int NAMED_MAX = 5;
+
+    private SearchText() {}
+
+    /// What was found, and what was left out.
+    static String of(RecordSearch.Result result) {
+        List<String> sentences = new ArrayList<>();
+        String records = NumberFormats.grouped(result.records());
+        sentences.add(
+                result.end() == RecordSearch.End.TOO_MANY_HITS
+                        ? say(
+                                "More than %s records match. The list has the newest that were"
+                                        + " found.",
+                                RecordSearch.HITS_MAX)
+                        : say("Found: %s of %s {record|records}.", result.hits().size(), records));
+        if (result.end() == RecordSearch.End.TOO_MANY_RECORDS) {
+            sentences.add(
+                    say(
+                            "Older records were not searched: a search ends after %s offsets or %s"
+                                    + " MB.",
+                            NumberFormats.grouped(RecordSearch.OFFSETS_MAX),
+                            RecordSearch.BYTES_MAX / MEGABYTE));
+        }
+        if (result.notRecorded() > 0) {
+            sentences.add(
+                    say(
+                            "The recording lacks %s more {record|records}.",
+                            NumberFormats.grouped(result.notRecorded())));
+        }
+        if (!result.unread().isEmpty()) {
+            List<String> names =
+                    result.unread().stream().limit(NAMED_MAX).map(String::valueOf).toList();
+            String more = result.unread().size() > NAMED_MAX ? ", …" : "";
+            sentences.add(say("No broker answers for %s.", String.join(", ", names) + more));
+        }
+        return String.join(" ", sentences);
+    }
+
+    /// Where a hit is, and its key.
+    static String place(RecordSearch.Hit hit) {
+        RecordRow row = hit.row();
+        return say("%s, offset %s", hit.place().id(), NumberFormats.grouped(row.offset()))
+                + " · "
+                + (RecordText.hasKey(row) ? say("key %s", row.key()) : say("no key"));
+    }
+
+    /// What was found in it.
+    static String content(RecordSearch.Hit hit) {
+        String excerpt = hit.match().excerpt();
+        return switch (hit.match().part()) {
+            case KEY -> hit.row().value();
+            case VALUE -> excerpt.isEmpty() ? hit.row().value() : excerpt;
+            case HEADER -> say("header %s", excerpt);
+        };
+    }
+}

@@ -1,0 +1,94 @@
+package dev.vitrine.ui.record;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.live.LoggedRecord;
+import dev.vitrine.live.Payload;
+import dev.vitrine.run.LogReadText;
+import dev.vitrine.text.Message;
+import dev.vitrine.ui.draw.NumberFormats;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// A key, a value or the headers of a record. Bytes do not say what they are, so they can have
+/// several forms. Creating a large one takes too long for the JavaFX thread.
+///
+/// @param note its size, or why there is nothing to show
+/// @param forms the most likely one first; empty if there is nothing to show
+record ShownBytes(Message note, List<Form> forms) {
+    /// @param name in English, or that of a type
+    record Form(String name, Pages pages) {}
+
+    static ShownBytes ofKey(@Nullable Payload key) {
+        return key == null ? new ShownBytes(Message.of("null: no key"), List.of()) : of(key);
+    }
+
+    static ShownBytes ofValue(@Nullable Payload value) {
+        return value == null
+                ? new ShownBytes(Message.of("null: no value, a tombstone"), List.of())
+                : of(value);
+    }
+
+    /// The key or the value of a control record, which no serializer has written.
+    static ShownBytes ofControl(@Nullable Payload payload) {
+        return payload == null ? ofKey(null) : new ShownBytes(size(payload), List.of(hex(payload)));
+    }
+
+    private static ShownBytes of(Payload payload) {
+        if (payload.size() == 0) {
+            return new ShownBytes(Message.of("empty: 0 bytes, which is not null"), List.of());
+        }
+        List<Form> forms = new ArrayList<>();
+        String text = payload.utf8();
+        if (text != null) {
+            String json = IndentedJson.of(text);
+            if (json != null) {
+                forms.add(new Form("JSON", Pages.OfText.of(json)));
+            }
+            forms.add(new Form(english("Text"), Pages.OfText.of(text)));
+        }
+        payload.numbers()
+                .forEach(each -> forms.add(new Form(each.type(), Pages.OfText.of(each.digits()))));
+        forms.add(hex(payload));
+        return new ShownBytes(size(payload), List.copyOf(forms));
+    }
+
+    private static Form hex(Payload payload) {
+        return new Form(english("Hex"), new Pages.OfBytes(payload.bytes()));
+    }
+
+    private static Message size(Payload payload) {
+        String size = NumberFormats.grouped(payload.size());
+        return payload.isWhole()
+                ? Message.of("%s {byte|bytes}", size)
+                : Message.of(
+                        "only the first %s of %s bytes",
+                        NumberFormats.grouped(payload.head().remaining()), size);
+    }
+
+    /// One line for each.
+    static ShownBytes ofHeaders(List<LoggedRecord.Header> headers) {
+        if (headers.isEmpty()) {
+            return new ShownBytes(Message.of("no headers"), List.of());
+        }
+        String lines = headers.stream().map(ShownBytes::line).collect(Collectors.joining("\n"));
+        return new ShownBytes(
+                Message.of("%s {header|headers}", NumberFormats.grouped(headers.size())),
+                List.of(new Form(english("Text"), Pages.OfText.of(lines))));
+    }
+
+    private static String line(LoggedRecord.Header header) {
+        return Payload.oneLine(header.key())
+                + ": "
+                + LogReadText.line(header.value(), Integer.MAX_VALUE, "(null)");
+    }
+
+    String noteText() {
+        return say(note);
+    }
+}

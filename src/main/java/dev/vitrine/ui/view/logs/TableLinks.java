@@ -1,0 +1,56 @@
+package dev.vitrine.ui.view.logs;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+/// The links at the right end of the table's heading: they search a topic and send a record to it.
+///
+/// @param maySend false for an internal topic
+record TableLinks(TopicPartition id, boolean maySend) {
+    private static final double GAP = 16;
+
+    record Search(String topic) implements DrawnElement.Value {}
+
+    record Send(TopicPartition id) implements DrawnElement.Value {}
+
+    /// @return the width that they take
+    double draw(DrawingBuilder drawing, Box line, Tint ground) {
+        Box free = line;
+        if (maySend) {
+            free = link(drawing, free, "send", say("Send a record…"), new Send(id), ground);
+        }
+        free =
+                link(
+                        drawing,
+                        free,
+                        "search",
+                        say("Search records…"),
+                        new Search(id.topic()),
+                        ground);
+        return line.width() - free.width();
+    }
+
+    /// @return the room at its left
+    private static Box link(
+            DrawingBuilder drawing,
+            Box free,
+            String name,
+            String text,
+            DrawnElement.Value value,
+            Tint ground) {
+        double width = drawing.width(text, TextStyle.SMALL_STRONG);
+        Box box = new Box(free.right() - width, free.y(), width, free.height());
+        drawing.label(box.x(), box.centreY(), text, TextStyle.SMALL_STRONG, Ink.ACCENT, ground);
+        drawing.add(
+                new DrawnElement("logs-" + name, DrawnElement.Role.BUTTON, text, "", text, box)
+                        .with(value));
+        return new Box(free.x(), free.y(), Math.max(0, free.width() - width - GAP), free.height());
+    }
+}

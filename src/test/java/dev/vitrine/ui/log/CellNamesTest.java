@@ -1,0 +1,120 @@
+package dev.vitrine.ui.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.run.RecordRow;
+import dev.vitrine.ui.model.TransactionPart;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+
+final class CellNamesTest {
+    private static final double LETTER = 10;
+
+    /// @param records each as `key|value`
+    private static List<String> names(int letters, String... records) {
+        List<Cell> cells = new ArrayList<>();
+        for (String each : records) {
+            String[] parts = each.split("\\|", 2);
+            long at = cells.size();
+            RecordRow row = new RecordRow(at, 0, 0, parts[0], parts[1], "", "", -1, null, null);
+            cells.add(
+                    new Cell(
+                            at,
+                            at,
+                            RecordState.COMMITTED,
+                            0,
+                            TransactionPart.NONE,
+                            false,
+                            row,
+                            null));
+        }
+        CellNames names =
+                CellNames.of(
+                        cells,
+                        (letters + 0.5) * LETTER,
+                        false,
+                        (text, _) -> text.length() * LETTER);
+        return cells.stream().map(names::line).toList();
+    }
+
+    @Test
+    void countsOfOneKeyDiffer() {
+        String[] counts = {"kafka|1 (long)", "all|1 (long)", "kafka|2 (long)"};
+
+        assertThat(names(7, counts)).containsExactly("kafka 1", "all 1", "kafka 2");
+        assertThat(names(5, counts)).containsExactly("k…1", "all 1", "k…2");
+    }
+
+    @Test
+    void jsonShowsTheValuesThatDiffer() {
+        assertThat(
+                        names(
+                                8,
+                                "–|{\"shop\": \"north\", \"name\": \"Ann\", \"total\": 9.30}",
+                                "–|{\"shop\": \"north\", \"name\": \"Ben\", \"total\": 9.30}",
+                                "–|{\"shop\": \"north\", \"name\": \"Ann\", \"total\": 4.10}"))
+                .containsExactly("Ann 9.30", "Ben 9.30", "Ann 4.10");
+    }
+
+    @Test
+    void narrowCellsShowOnlyTheLastWordThatDiffers() {
+        assertThat(names(4, "Ann|order 1006", "Ben|order 1007", "Ann|order 1008", "Ben|order 1009"))
+                .containsExactly("1006", "1007", "1008", "1009");
+    }
+
+    @Test
+    void wideCellsShowAsMuchOfALineAsFits() {
+        assertThat(names(14, "–|all streams lead to kafka", "–|hello, kafka"))
+                .containsExactly("all streams l…", "hello, kafka");
+    }
+
+    @Test
+    void keysThatBeginAlikeShowTheirEnds() {
+        assertThat(names(5, "customer-1009|x", "customer-1010|x", "customer-1011|x"))
+                .containsExactly("…1009", "…1010", "…1011");
+    }
+
+    @Test
+    void tableShowsWhereLongValuesDiffer() {
+        String start = "{\"note\": \"" + "x".repeat(120) + "\", \"total\": ";
+
+        assertThat(
+                        DistinctTexts.ofChars(13)
+                                .of(List.of(start + "9.30}", start + "9.40}", "good"))
+                                .values())
+                .containsExactly("{\"not…9.30}", "{\"not…9.40}", "good");
+    }
+
+    @Test
+    void randomTextsFitAndTwoThatDifferLookDifferent() {
+        Random random = new Random(31);
+        for (int i = 0; i < 1_000; i++) {
+            String common = text(random);
+            List<String> texts =
+                    Stream.of(common + text(random), common + text(random)).distinct().toList();
+            int chars = 5 + random.nextInt(10);
+
+            Map<String, String> labels = DistinctTexts.ofChars(chars).of(texts);
+
+            assertThat(labels.values())
+                    .as("%s in %s", texts, chars)
+                    .hasSameSizeAs(texts)
+                    .doesNotHaveDuplicates()
+                    .allMatch(label -> label.codePointCount(0, label.length()) <= chars);
+        }
+    }
+
+    private static String text(Random random) {
+        List<String> letters = List.of("a", "a", "1", " ", "😀", "😁");
+        StringBuilder text = new StringBuilder();
+        random.ints(random.nextInt(20), 0, letters.size())
+                .forEach(at -> text.append(letters.get(at)));
+        return text.toString();
+    }
+}
