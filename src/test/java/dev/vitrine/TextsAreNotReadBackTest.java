@@ -53,6 +53,11 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "projection.refusal.ErrorText",
                             "the value of cleanup.policy, and the names of internal topics"),
+                    Map.entry(
+                            "projection.snapshot.ClientInstance", "the name of a client's library"),
+                    Map.entry("projection.snapshot.ClientNames", "the number after a client id"),
+                    Map.entry(
+                            "projection.snapshot.OutsideClientFold", "Kafka's default client ids"),
                     Map.entry("projection.snapshot.ClientsFold", "the prefix of hidden clients"),
                     Map.entry("projection.snapshot.ConfigResource", "the name of a resource"),
                     Map.entry("projection.snapshot.DeliveriesFold", "Kafka's name of an error"),
@@ -73,6 +78,7 @@ final class TextsAreNotReadBackTest {
                             "ui.log.RecordText", "the key and value of a record, to shorten them"),
                     Map.entry("ui.model.Limits", "lines of limits.txt"),
                     Map.entry("ui.model.Naming", "what a person types"),
+                    Map.entry("ui.model.OutsideClientText", "the value of acks"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
                     Map.entry("ui.stage.Addresses", "the port in bootstrap.servers"),
                     Map.entry("ui.stage.CardPart", "words, to break lines"),

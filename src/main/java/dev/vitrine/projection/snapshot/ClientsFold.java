@@ -23,6 +23,9 @@ import java.util.TreeMap;
 /// from their requests, which also show whether they produce or consume. [ClientNames] says which
 /// connections are whose.
 public final class ClientsFold implements Copyable {
+    /// Why an outside client has gone when there is no more to say.
+    public static final Message LEFT = Message.of("left");
+
     private static final long FORGET_EVERY_MS = 500;
 
     private final ActivityLog activity;
@@ -226,7 +229,7 @@ public final class ClientsFold implements Copyable {
         Client client = removeConnection(wire.node(), wire.connection());
         if (client != null && client.isDisconnected()) {
             client.goneAtMs = atMs;
-            client.gone = Message.of("left");
+            client.gone = LEFT;
             activity.emit(
                     atMs,
                     Severity.PLAIN,

@@ -8,6 +8,7 @@ import dev.vitrine.fault.NodeFaults;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -633,6 +634,13 @@ public record Snapshot(
             List<Lag> lags,
             List<Long> lagHistory,
             GroupHistory past) {
+        /// The groups with members, and then the empty ones, each in their order.
+        public static List<GroupView> runningFirst(List<GroupView> groups) {
+            return groups.stream()
+                    .sorted(Comparator.comparing(each -> each.members.isEmpty()))
+                    .toList();
+        }
+
         /// False before its first commit.
         public boolean isLagKnown() {
             return totalLag() != Lag.UNKNOWN;

@@ -1,11 +1,14 @@
 package dev.vitrine.ui.draw;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Collects the shapes and elements of a drawing, from bottom to top.
@@ -19,9 +22,19 @@ public final class DrawingBuilder {
     private final TextMeasure measure;
     private final List<Shape> shapes = new ArrayList<>();
     private final List<DrawnElement> elements = new ArrayList<>();
+    private final Snapshot snapshot;
+    private final Map<Fitted, String> shortNames = new HashMap<>();
+
+    private record Fitted(String name, double width, TextStyle style) {}
 
     public DrawingBuilder(TextMeasure measure) {
+        this(measure, Snapshot.EMPTY);
+    }
+
+    /// @param snapshot has the names that [#fitName] keeps apart
+    public DrawingBuilder(TextMeasure measure, Snapshot snapshot) {
         this.measure = measure;
+        this.snapshot = snapshot;
     }
 
     public void add(Shape shape) {
@@ -113,6 +126,40 @@ public final class DrawingBuilder {
         return low == 0 ? "" : text.substring(0, low).strip() + ELLIPSIS;
     }
 
+    /// The name of a topic, a group or a client. If it does not fit and others begin alike, the
+    /// part in which it differs is kept.
+    public String fitName(String name, double width, TextStyle style) {
+        if (measure.width(name, style) <= width) {
+            return name;
+        }
+        return shortNames.computeIfAbsent(
+                new Fitted(name, width, style),
+                _ ->
+                        ShortName.of(
+                                name,
+                                fit(name, width, style),
+                                namesLike(name),
+                                text -> measure.width(text, style) <= width));
+    }
+
+    /// All names of the kinds that have this one.
+    private List<String> namesLike(String name) {
+        Stream<String> members =
+                snapshot.groups().stream()
+                        .flatMap(group -> group.members().stream())
+                        .map(Snapshot.MemberView::clientId);
+        return Stream.of(
+                        snapshot.topics().stream().map(Snapshot.TopicView::name).toList(),
+                        snapshot.groups().stream().map(Snapshot.GroupView::name).toList(),
+                        Stream.concat(
+                                        snapshot.clients().stream().map(Snapshot.ClientView::name),
+                                        members)
+                                .toList())
+                .filter(kind -> kind.contains(name))
+                .flatMap(List::stream)
+                .toList();
+    }
+
     /// A partition's name, or as much of its topic as fits with an ellipsis before its number: only
     /// the number distinguishes the partitions of a topic.
     public String fit(TopicPartition id, double width, TextStyle style) {
@@ -121,7 +168,7 @@ public final class DrawingBuilder {
             return whole;
         }
         String number = "-" + id.partition();
-        String topic = fit(id.topic(), width - measure.width(number, style), style);
+        String topic = fitName(id.topic(), width - measure.width(number, style), style);
         return topic.isEmpty() ? fit(whole, width, style) : topic + number;
     }
 

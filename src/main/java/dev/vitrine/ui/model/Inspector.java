@@ -7,6 +7,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.ClusterCounts;
 import dev.vitrine.projection.snapshot.GroupProtocol;
+import dev.vitrine.projection.snapshot.OutsideClient;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
@@ -194,11 +195,22 @@ record Inspector(
         ClientMetadataInspector beliefs = new ClientMetadataInspector(snapshot, nowMs);
         for (MemberView member : view.members()) {
             if (member.memberId().equals(memberId)) {
-                return whole.with(
-                        beliefs.details(member.clientId()), beliefs.tables(member.clientId()));
+                List<Detail> details = new ArrayList<>(beliefs.details(member.clientId()));
+                ClientView client = snapshot.client(member.clientId());
+                if (client != null && !client.inApp()) {
+                    details.add(Detail.of(say("Client"), client.name()));
+                    addUnlessEmpty(details, say("Software"), client.software());
+                    details.addAll(seenOf(client));
+                }
+                return whole.with(details, beliefs.tables(member.clientId()));
             }
         }
         return whole;
+    }
+
+    private static List<Detail> seenOf(ClientView client) {
+        OutsideClient seen = client.outside();
+        return seen == null ? List.of() : new OutsideClientText(client, seen).details();
     }
 
     private @Nullable Inspection client(String name) {
@@ -219,6 +231,7 @@ record Inspector(
         addUnlessEmpty(details, say("Software"), client.software());
         addUnlessEmpty(details, say("Topic"), client.topic());
         addUnlessEmpty(details, say("Group"), client.group());
+        details.addAll(seenOf(client));
         client.settings().forEach((key, value) -> details.add(Detail.of(key, value)));
         Produced produced = client.produced();
         if (produced != null) {

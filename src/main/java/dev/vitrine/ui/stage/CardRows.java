@@ -264,7 +264,7 @@ final class CardRows {
         String text =
                 content.options().explains(Term.PARTITION)
                         ? drawing.fit(id, measures.labelWidth(), measures.label())
-                        : drawing.fit(id.topic(), measures.labelWidth(), measures.label());
+                        : drawing.fitName(id.topic(), measures.labelWidth(), measures.label());
         return drawing.label(card.x() + measures.padding(), y, text, measures.label(), ink, on);
     }
 }

@@ -139,7 +139,7 @@ record ClientCard(
         boolean hasEdge = air(detail) == AIR;
         double width = CardBadge.drawAll(drawing, badges, line, hasEdge ? nameWidth : 0, ground);
         Ink ink = client.isHere() ? Ink.TEXT : Ink.MUTED;
-        drawing.label(line.x(), y, drawing.fit(name(), width, style), style, ink, ground);
+        drawing.label(line.x(), y, drawing.fitName(name(), width, style), style, ink, ground);
         for (String aside : asides) {
             if (drawing.width(aside, asideStyle) <= width - nameWidth - ASIDE_GAP) {
                 drawing.labelRight(line.x() + width, y, aside, asideStyle, Ink.MUTED, ground);
@@ -190,17 +190,18 @@ record ClientCard(
     private DrawnElement element(Box box) {
         GroupView group = client.group();
         MemberView member = client.member();
+        ClientView view = client.view();
         if (options.showsInternals() && group != null && member != null) {
             return new DrawnElement(
                     "member-" + member.memberId(),
                     DrawnElement.Role.MEMBER,
                     name(),
                     member.assignment().isEmpty() ? "IDLE" : "OWNS",
-                    Tooltips.of(group, member, client.lags()),
+                    Tooltips.of(group, member, client.lags())
+                            + (view == null || view.inApp() ? "" : "\n" + Tooltips.of(view)),
                     box,
                     new Subject.OfMember(group.name(), member.memberId()));
         }
-        ClientView view = client.view();
         return new DrawnElement(
                 "client-" + client.name(),
                 DrawnElement.Role.CLIENT,

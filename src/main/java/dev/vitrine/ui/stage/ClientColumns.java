@@ -111,12 +111,16 @@ final class ClientColumns {
         return items;
     }
 
-    /// The room that is left at full detail is for the records that they received.
+    /// The room that is left at full detail is for the records that they received. Empty groups are
+    /// left out before running ones lose details.
     private List<ColumnItem> consumers(Box column) {
         List<StageClient> clients = StageClient.right(content);
         List<ClientDetail> details = ClientDetail.allowedBy(options);
+        boolean omitsEnded =
+                options.showsInternals() && clients.stream().anyMatch(StageClient::isHere);
+        long needingRoom = clients.stream().filter(each -> !omitsEnded || each.isHere()).count();
         for (ClientDetail detail : details.subList(0, details.size() - 1)) {
-            if (clients.size() * ClientCard.heightMin(detail) > column.height()) {
+            if (needingRoom * ClientCard.heightMin(detail) > column.height()) {
                 continue;
             }
             List<ColumnItem> items = consumers(clients, detail, 0, column.width());
@@ -128,8 +132,22 @@ final class ClientColumns {
                         ? consumers(clients, detail, records, column.width())
                         : items;
             }
+            if (omitsEnded
+                    && needed(items.stream().filter(item -> !isEmptyGroup(item)).toList())
+                            <= column.height()) {
+                return items;
+            }
         }
         return consumers(clients, details.getLast(), 0, column.width());
+    }
+
+    private static boolean isEmptyGroup(ColumnItem item) {
+        return item instanceof GroupFrame frame && !runs(frame);
+    }
+
+    /// A member that was killed counts until its session ends.
+    private static boolean runs(GroupFrame frame) {
+        return frame.clients().stream().anyMatch(each -> each.isHere() || each.member() != null);
     }
 
     private List<ColumnItem> consumers(
@@ -137,7 +155,8 @@ final class ClientColumns {
         List<ColumnItem> items = new ArrayList<>();
         Map<String, List<StageClient>> groups = new LinkedHashMap<>();
         if (options.showsInternals()) {
-            content.groups().forEach(group -> groups.put(group.name(), new ArrayList<>()));
+            GroupView.runningFirst(content.groups())
+                    .forEach(group -> groups.put(group.name(), new ArrayList<>()));
         }
         for (StageClient client : clients) {
             if (isInFrame(client, detail)) {
@@ -286,7 +305,10 @@ final class ClientColumns {
         }
         boolean uses =
                 clients.stream().flatMap(each -> each.topics().stream()).anyMatch(this::isSubject);
-        if (clients.stream().anyMatch(StageClient::isHere)) {
+        boolean hasMember =
+                options.showsInternals()
+                        && clients.stream().anyMatch(each -> each.member() != null);
+        if (hasMember || clients.stream().anyMatch(StageClient::isHere)) {
             return uses ? Rank.RUNS_AND_USES_THE_SUBJECT : Rank.RUNS;
         }
         return uses ? Rank.ENDED_AND_USES_THE_SUBJECT : Rank.ENDED;

@@ -3,11 +3,14 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.ClientsFold;
+import dev.vitrine.projection.snapshot.OutsideClient;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Link;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.model.OutsideClientText;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -16,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Makes the card of a client from the snapshot. [ProducerSummary] and [ConsumerSummary] have what
-/// only one kind of client says.
+/// Makes the card of a client from the snapshot. [ProducerSummary], [ConsumerSummary] and
+/// [OutsideSummary] have what only one kind of client says.
 ///
 /// @param controls those of the student's turn
 record ClientSummary(
@@ -42,6 +45,11 @@ record ClientSummary(
         List<CardPart> extras = new ArrayList<>();
         if (view != null && options.showsInternals() && hasSettingsLine(client, detail)) {
             parts.add(CardPart.Line.firstThatFits(drawing, settings(view), Ink.MUTED, width));
+        }
+        OutsideClient seen = view == null ? null : view.outside();
+        if (view != null && seen != null) {
+            OutsideClientText text = new OutsideClientText(view, seen);
+            parts.addAll(new OutsideSummary(drawing, content, client, text, width).parts(detail));
         }
         Subject subject = new Subject.OfClient(client.name());
         if (!options.showsInternals()
@@ -161,16 +169,22 @@ record ClientSummary(
             badges.add(stale.badge());
         }
         ClientView view = client.view();
-        if (view != null && !view.inApp() && detail != ClientDetail.ROW) {
+        if (view != null && !view.inApp() && state == null && detail != ClientDetail.ROW) {
             Tint edge = Tint.of(Ink.CARD_BORDER);
             badges.add(new CardBadge(say("external"), TextStyle.SMALL, Ink.MUTED, edge));
         }
         return badges;
     }
 
-    /// A member needs the room for its partitions, and a producer of the app for its results.
+    /// A member needs the room for its partitions, and a producer of the app for its results. An
+    /// outside client has the line while there is nothing else to say, or for an unusual end.
     private static boolean hasSettingsLine(StageClient client, ClientDetail detail) {
         ClientView view = client.view();
+        if (view != null && !view.inApp() && !(view.writes().isEmpty() && view.reads().isEmpty())) {
+            return !view.isHere()
+                    && !view.gone().equals(ClientsFold.LEFT)
+                    && detail != ClientDetail.ROW;
+        }
         boolean hasResults = view != null && view.inApp() && view.produces();
         return client.member() == null
                 && detail != ClientDetail.ROW

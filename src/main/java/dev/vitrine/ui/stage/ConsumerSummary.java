@@ -8,6 +8,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.OutsideClient;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -19,6 +20,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.LagText;
+import dev.vitrine.ui.model.OutsideClientText;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ReceivedRecord;
@@ -213,11 +215,16 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
     }
 
     /// How many records it has read, as a sentence and as numbers only. A consumer that reads alone
-    /// also says of how many. Nothing for an external one, since it does not report that.
+    /// also says of how many. For an external one these are the records that the brokers sent.
     private List<String> hasRead() {
         ClientView view = consumer.view();
-        if (view == null || !view.inApp()) {
+        if (view == null) {
             return List.of();
+        }
+        OutsideClient seen = view.outside();
+        if (seen != null) {
+            OutsideClientText text = new OutsideClientText(view, seen);
+            return text.hasRead() ? List.of(text.read(), grouped(seen.read())) : List.of();
         }
         Consumed consumed = consumed();
         long read = consumed == null ? 0 : consumed.consumed() - consumed.duplicates();

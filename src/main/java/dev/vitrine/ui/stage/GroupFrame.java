@@ -156,7 +156,7 @@ record GroupFrame(
                 CardBadge.drawAll(drawing, head.badges(), line, drawing.width(name, style), ground);
         String title = drawing.width(head.title(), style) <= room ? head.title() : name;
         drawing.label(
-                x, line.centreY(), drawing.fit(title, room, style), style, head.ink(), ground);
+                x, line.centreY(), drawing.fitName(title, room, style), style, head.ink(), ground);
         CardPart.drawAll(drawing, lines, x, line.bottom(), inner(box.width()), ground);
         return new Box(x, line.y() + CardPart.heightOf(lines), line.width(), height);
     }

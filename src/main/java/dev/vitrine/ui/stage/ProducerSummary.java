@@ -31,7 +31,10 @@ record ProducerSummary(
         Produced results = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         List<CardPart> parts = new ArrayList<>();
         if (!options.showsInternals()) {
-            if (producer.isHere() && detail == ClientDetail.FULL && !hasNameTag()) {
+            if (producer.isHere()
+                    && producer.inApp()
+                    && detail == ClientDetail.FULL
+                    && !hasNameTag()) {
                 parts.addAll(
                         isNumberingTheSubject()
                                 ? lines(numbering(), TextStyle.STRONG, Ink.TEXT)

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -63,7 +64,7 @@ final class RecordRows {
             signs.add(Signs.OUT_OF_SYNC);
         }
         if (measures.title() > 0) {
-            title(node, partition, x, band.y() + measures.title() / 2 - TITLE_LIFT, on);
+            title(node, partition, x, band.y() + measures.title() / 2 - TITLE_LIFT, width, on);
         }
         double top = band.y() + centre() - measures.cellHeight() / 2;
         Box box = new Box(x, top, width, measures.cellHeight());
@@ -97,17 +98,24 @@ final class RecordRows {
         return measures.caption() > 0 ? new Box(cells.x(), top, cells.width(), bottom - top) : null;
     }
 
-    private void title(NodeView node, PartitionView partition, double x, double y, Tint on) {
+    private void title(
+            NodeView node, PartitionView partition, double x, double y, double width, Tint on) {
         TopicPartition id = partition.id();
         Ink ink = node.isUp() ? Ink.TEXT : Ink.DEAD_TEXT;
         boolean isLarge = measures.hasLargeTitle();
         TextStyle style = isLarge ? TextStyle.HEADING : TextStyle.STRONG;
-        double end = drawing.label(x, y, content.name(id), style, ink, on);
+        RoleWord role = RoleWord.of(content, node, partition, on).sized(isLarge);
+        double room =
+                width - (role.isExplained(content.options()) ? ROLE_GAP + role.width(drawing) : 0);
+        String name =
+                content.options().explains(Term.PARTITION)
+                        ? drawing.fit(id, room, style)
+                        : drawing.fitName(id.topic(), room, style);
+        double end = drawing.label(x, y, name, style, ink, on);
         if (content.isExplored()) {
             Subject.OfReplica row = new Subject.OfReplica(id.topic(), id.partition(), node.id());
             TopicName.add(drawing, row, x, y, end, style);
         }
-        RoleWord role = RoleWord.of(content, node, partition, on).sized(isLarge);
         // A broker that is down follows nobody, and it may have been the leader.
         boolean hasRole = node.isUp() || partition.leader() == node.id();
         if (hasRole && role.isExplained(content.options())) {

@@ -238,11 +238,6 @@ final class StageContent {
         return options.isLesson() && brokers.size() > 1 && partitions().size() == 1;
     }
 
-    /// A partition's name; only its topic's until partitions are explained.
-    String name(TopicPartition id) {
-        return options.explains(Term.PARTITION) ? id.toString() : id.topic();
-    }
-
     /// The partitions on a broker in the order of its rows.
     List<PartitionView> rowsOn(int node) {
         return rows.getOrDefault(node, List.of());

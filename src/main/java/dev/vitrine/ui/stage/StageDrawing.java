@@ -58,7 +58,7 @@ record StageDrawing(
             List<RecordFlow.Way> ways,
             TextMeasure measure) {
         DrawingBuilder below = new DrawingBuilder(measure);
-        DrawingBuilder above = new DrawingBuilder(measure);
+        DrawingBuilder above = new DrawingBuilder(measure, input.snapshot());
         Highlight highlight = Highlight.of(input.snapshot(), input.selection());
         BrokerCards brokers =
                 new BrokerCards(

@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.GroupProtocol;
+import dev.vitrine.projection.snapshot.OutsideClient;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -17,6 +18,7 @@ import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.model.LagText;
 import dev.vitrine.ui.model.NodeStateText;
+import dev.vitrine.ui.model.OutsideClientText;
 
 import java.util.List;
 import java.util.Map;
@@ -112,6 +114,13 @@ final class Tooltips {
         }
         for (Map.Entry<String, String> setting : client.settings().entrySet()) {
             tip.append('\n').append(setting.getKey()).append('=').append(setting.getValue());
+        }
+        OutsideClient seen = client.outside();
+        if (seen != null) {
+            new OutsideClientText(client, seen)
+                    .details()
+                    .forEach(each ->
+                            tip.append('\n').append(each.name()).append(": ").append(each.value()));
         }
         Snapshot.Produced produced = client.produced();
         if (produced != null) {

@@ -34,7 +34,7 @@ class ClientsOnTheStageTest {
     private static final double HEIGHT = 700;
     private static final int PARTITIONS = 20;
 
-    private final ClusterScript script = new ClusterScript();
+    private ClusterScript script = new ClusterScript();
     private StageOptions options = StageOptions.EXPLORE;
     private @Nullable Subject selection;
 
@@ -105,9 +105,94 @@ class ClientsOnTheStageTest {
         Drawing drawing = draw(HEIGHT);
 
         assertThat(texts(drawing, "member-one"))
-                .containsExactlyInAnyOrder("console", "external", "orders-0");
+                .contains("console", "external", "orders-0")
+                .doesNotContain("orders-1");
         assertThat(texts(drawing, "member-two"))
-                .containsExactlyInAnyOrder("console", "external", "orders-1");
+                .contains("console", "external", "orders-1")
+                .doesNotContain("orders-0");
+    }
+
+    @Test
+    void outsideClientsWithOneIdSayWhatTheyDoOnTheirSides() {
+        script.connect("rdkafka", 1, "librdkafka 2.0.2");
+        script.emit(
+                new Event.RequestReceived(
+                        1,
+                        script.nowMs(),
+                        script.connection("rdkafka", 1),
+                        Event.OUTSIDE,
+                        "rdkafka",
+                        "Produce",
+                        9,
+                        1,
+                        99,
+                        "",
+                        Map.of("orders", List.of(0)),
+                        "",
+                        List.of(),
+                        new Event.Sender("", "", -1, "1")));
+        script.emit(
+                new Event.ResponseSent(
+                        1,
+                        script.nowMs(),
+                        script.connection("rdkafka", 1),
+                        Event.OUTSIDE,
+                        "rdkafka",
+                        "Produce",
+                        1,
+                        50,
+                        0,
+                        7,
+                        "NONE"));
+        script.connect("rdkafka", 1, "librdkafka 2.0.2");
+        script.ask("rdkafka", 1, "Fetch", "orders-0");
+
+        Drawing drawing = draw(HEIGHT);
+
+        assertThat(box(drawing, "client-rdkafka").right()).isLessThan(WIDTH / 2);
+        assertThat(texts(drawing, "client-rdkafka"))
+                .contains(
+                        "librdkafka 2.0.2", "writes orders", "wrote 7 · acks=1", "no transaction");
+        assertThat(box(drawing, "client-rdkafka #2").x()).isGreaterThan(WIDTH / 2);
+        assertThat(texts(drawing, "client-rdkafka #2"))
+                .contains("reads orders", "no group", "has read 0");
+    }
+
+    @Test
+    void runningGroupComesBeforeEmptyOnesAndKeepsItsDetails() {
+        for (int run = 1; run <= 12; run++) {
+            script.group(
+                    1,
+                    "an-earlier-run-of-the-lab-in-the-morning-" + run,
+                    "classic",
+                    "Empty",
+                    2,
+                    "",
+                    List.of());
+        }
+        billing(ClusterScript.member("ann", "orders", 0));
+
+        Drawing drawing = draw(HEIGHT);
+
+        assertThat(texts(drawing, "member-ann-id")).contains("orders-0");
+        String first = "group-an-earlier-run-of-the-lab-in-the-morning-1";
+        assertThat(box(drawing, "group-billing").bottom()).isLessThan(box(drawing, first).y());
+        assertThat(texts(drawing, first + "0")).anyMatch(text -> text.endsWith("…10"));
+    }
+
+    @Test
+    void longTopicNamesStayOnTheirCardsAndShowHowTheyDiffer() {
+        String stem = "streams-wordcount-" + "KSTREAM-AGGREGATE-STATE-STORE-".repeat(3);
+        script = new ClusterScript();
+        script.nodes(3);
+        script.controller(1, 1);
+        script.topic(stem + "changelog", List.of(List.of(1)));
+        script.topic(stem + "repartition", List.of(List.of(2)));
+
+        Drawing drawing = draw(HEIGHT);
+
+        assertThat(texts(drawing, "broker-1")).anyMatch(text -> text.endsWith("…changelog-0"));
+        assertThat(texts(drawing, "broker-2")).anyMatch(text -> text.endsWith("…repartition-0"));
     }
 
     @Test

@@ -172,7 +172,7 @@ final class GroupGantt {
         drawing.label(
                 box.x(),
                 y + 8,
-                drawing.fit(member.name(), room, TextStyle.STRONG),
+                drawing.fitName(member.name(), room, TextStyle.STRONG),
                 TextStyle.STRONG,
                 ink,
                 GROUND);

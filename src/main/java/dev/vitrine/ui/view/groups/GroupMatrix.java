@@ -175,7 +175,7 @@ final class GroupMatrix {
         drawing.label(
                 box.x(),
                 y + ROW / 2,
-                drawing.fit(name, GroupGantt.NAME_WIDTH - 10, TextStyle.SMALL),
+                drawing.fitName(name, GroupGantt.NAME_WIDTH - 10, TextStyle.SMALL),
                 TextStyle.SMALL,
                 Ink.TEXT,
                 GROUND);

@@ -71,7 +71,7 @@ final class GroupSummary {
     }
 
     private double name(double x, double y) {
-        String name = drawing.fit(group.name(), NAME_WIDTH_MAX, TextStyle.TITLE);
+        String name = drawing.fitName(group.name(), NAME_WIDTH_MAX, TextStyle.TITLE);
         double end = drawing.label(x, y, name, TextStyle.TITLE, Ink.TEXT, GROUND);
         drawing.add(
                 new DrawnElement(
@@ -166,11 +166,11 @@ final class GroupSummary {
         } else {
             x = from;
         }
-        for (GroupView other : groups) {
+        for (GroupView other : GroupView.runningFirst(groups)) {
             if (other.name().equals(group.name())) {
                 continue;
             }
-            String name = drawing.fit(other.name(), NAME_WIDTH_MAX, TextStyle.SMALL);
+            String name = drawing.fitName(other.name(), NAME_WIDTH_MAX, TextStyle.SMALL);
             double more = left > 1 ? 70 : 0;
             if (x + drawing.badgeWidth(name, TextStyle.SMALL) + more > box.right()) {
                 break;

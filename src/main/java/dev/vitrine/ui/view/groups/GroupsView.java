@@ -22,6 +22,7 @@ import dev.vitrine.ui.view.View;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -125,8 +126,9 @@ public final class GroupsView implements View {
         return known != null
                 ? known
                 : snapshot.groups().stream()
-                        .reduce((one, other) ->
-                                rebalancedMs(other) > rebalancedMs(one) ? other : one)
+                        .max(
+                                Comparator.comparing((GroupView each) -> !each.members().isEmpty())
+                                        .thenComparingLong(GroupsView::rebalancedMs))
                         .orElse(null);
     }
 
@@ -143,7 +145,7 @@ public final class GroupsView implements View {
     @Override
     @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     public Drawing draw(DrawingInput input, TextMeasure measure) {
-        DrawingBuilder drawing = new DrawingBuilder(measure);
+        DrawingBuilder drawing = new DrawingBuilder(measure, input.snapshot());
         GroupView group = group(input.snapshot(), input.selection());
         if (group == null || group.past().sinceMs() == GroupHistory.NEVER) {
             time.clear();

@@ -67,7 +67,7 @@ final class TimelineDrawing {
         this.snapshot = input.snapshot();
         this.viewState = viewState;
 
-        this.drawing = new DrawingBuilder(measure);
+        this.drawing = new DrawingBuilder(measure, snapshot);
         this.axis =
                 viewState.axis(
                         startMs,

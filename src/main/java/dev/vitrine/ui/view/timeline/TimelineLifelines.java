@@ -73,7 +73,7 @@ final class TimelineLifelines {
         double y = levels.getOrDefault(row.key(), -1.0);
         boolean isSelected = row.subject().equals(input.selection());
         TextStyle style = isSelected ? TextStyle.STRONG : TextStyle.BODY;
-        String name = drawing.fit(row.name(), NAMES - MARGIN - 10, style);
+        String name = drawing.fitName(row.name(), NAMES - MARGIN - 10, style);
         if (isSelected) {
             drawing.add(
                     new Shape.Plate(
