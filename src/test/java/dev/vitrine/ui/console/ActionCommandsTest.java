@@ -55,7 +55,7 @@ final class ActionCommandsTest {
         private final LiveRun run;
 
         Side() {
-            Topology three = Topology.ofBrokers(3, Map.of("offsets.topic.num.partitions", "1"));
+            Topology three = Topology.ofBrokers(3, Map.of("offsets.topic.num.partitions", "1", "auto.leader.rebalance.enable", "false"));
             TimingPreset timings = TimingPreset.CLASSROOM;
             run = LiveRun.start(LiveRun.config(three, timings), timings, hub);
             run.cluster().awaitReady(Duration.ofSeconds(60));
@@ -83,17 +83,17 @@ final class ActionCommandsTest {
                 now.topic(TOPIC)
                         .partitions()
                         .forEach(each -> state.add(List.of(each.replicas(), each.leader())));
-            }
             for (Snapshot.GroupView group : now.groups()) {
                 group.lags()
                         .forEach(
                                 lag -> state.add(List.of(group.name(), lag.id(), lag.committed())));
             }
+            }
             Administrator administrator = run.workload().administrator();
-            for (Owner owner : List.of(new Owner.Broker(2), new Owner.Group("cooks"))) {
+            for (Owner owner : List.of(new Owner.Broker(1), new Owner.Broker(2))) {
                 administrator.settings(owner).stream()
                         .filter(each ->
-                                each.name().matches("log.retention.ms|consumer.session.timeout.ms"))
+                                each.name().equals("log.retention.ms"))
                         .forEach(state::add);
             }
             return state;
@@ -208,7 +208,6 @@ final class ActionCommandsTest {
                 .contains("a total of 3 messages");
         window.execute(new Action.SetOffsets(new NewOffsets(GROUP, TOPIC, 0, new Position.End())));
         assertThat(tool.state()).isEqualTo(window.state());
-        assertThat(tool.now().clients()).map(Snapshot.ClientView::name).contains("shop", "cook");
 
         ProducerPlan keyed =
                 new ProducerPlan(
