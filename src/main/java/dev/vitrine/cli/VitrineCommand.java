@@ -1,5 +1,7 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.live.JarUrls;
+
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.lesson.json.JsonFile;

@@ -1,5 +1,7 @@
 package dev.vitrine.tools;
 
+import dev.vitrine.live.JarUrls;
+
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -36,6 +38,7 @@ public final class ToolMain {
     private ToolMain() {}
 
     public static void main(String[] args) throws IOException {
+        JarUrls.install();
         DataInputStream in = new DataInputStream(System.in);
         Path folder = Path.of(readText(in));
         boolean warns = in.readBoolean();

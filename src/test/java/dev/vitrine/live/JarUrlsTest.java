@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.vitrine.cli;
+package dev.vitrine.live;
 
 import java.io.File;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import java.net.URLStreamHandler;
 /// Java takes the first `!/` of a URL for the end of the jar's name, so the window would have no
 /// style sheets.
 @SuppressWarnings("deprecation") // Only the constructor of URL takes the handler of another URL.
-final class JarUrls extends URLStreamHandler {
+public final class JarUrls extends URLStreamHandler {
     private static final String SEPARATOR = "!/";
 
     /// Any URL with Java's own handler.
@@ -28,7 +28,7 @@ final class JarUrls extends URLStreamHandler {
 
     /// Replaces Java's handler if the application is in such a folder. Must run before anything
     /// else reads a file in a jar.
-    static void install() {
+    public static void install() {
         if (System.getProperty("jdk.module.path", "").contains("!" + File.separator)) {
             JarUrls handler = new JarUrls();
             URL.setURLStreamHandlerFactory(protocol -> protocol.equals("jar") ? handler : null);
