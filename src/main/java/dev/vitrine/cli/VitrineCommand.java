@@ -1,13 +1,12 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.live.JarUrls;
-
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
+import dev.vitrine.live.JarUrls;
 import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.recording.RecordingException;
 import dev.vitrine.recording.RecordingFile;

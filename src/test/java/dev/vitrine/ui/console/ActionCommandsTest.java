@@ -55,7 +55,14 @@ final class ActionCommandsTest {
         private final LiveRun run;
 
         Side() {
-            Topology three = Topology.ofBrokers(3, Map.of("offsets.topic.num.partitions", "1", "auto.leader.rebalance.enable", "false"));
+            Topology three =
+                    Topology.ofBrokers(
+                            3,
+                            Map.of(
+                                    "offsets.topic.num.partitions",
+                                    "1",
+                                    "auto.leader.rebalance.enable",
+                                    "false"));
             TimingPreset timings = TimingPreset.CLASSROOM;
             run = LiveRun.start(LiveRun.config(three, timings), timings, hub);
             run.cluster().awaitReady(Duration.ofSeconds(60));
@@ -83,17 +90,16 @@ final class ActionCommandsTest {
                 now.topic(TOPIC)
                         .partitions()
                         .forEach(each -> state.add(List.of(each.replicas(), each.leader())));
-            for (Snapshot.GroupView group : now.groups()) {
-                group.lags()
-                        .forEach(
-                                lag -> state.add(List.of(group.name(), lag.id(), lag.committed())));
-            }
+                for (Snapshot.GroupView group : now.groups()) {
+                    group.lags()
+                            .forEach(lag ->
+                                    state.add(List.of(group.name(), lag.id(), lag.committed())));
+                }
             }
             Administrator administrator = run.workload().administrator();
             for (Owner owner : List.of(new Owner.Broker(1), new Owner.Broker(2))) {
                 administrator.settings(owner).stream()
-                        .filter(each ->
-                                each.name().equals("log.retention.ms"))
+                        .filter(each -> each.name().equals("log.retention.ms"))
                         .forEach(state::add);
             }
             return state;
