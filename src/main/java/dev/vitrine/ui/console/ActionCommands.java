@@ -14,6 +14,8 @@ import dev.vitrine.tools.Tool;
 import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.HandRecord;
+import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -35,6 +38,11 @@ final class ActionCommands {
     private static final int PERF_RECORDS = 1_000_000;
 
     private static final int PERF_BYTES_MIN = 10;
+
+    private static final String KEY_SEPARATOR = ":";
+    private static final String NULL_MARKER = "NULL";
+    private static final Map<String, String> WITH_KEYS =
+            Map.of("parse.key", "true", "key.separator", KEY_SEPARATOR);
 
     private final Snapshot cluster;
 
@@ -91,6 +99,7 @@ final class ActionCommands {
                             say("An operator changes server.properties, and restarts the broker."),
                             action);
             case Action.Configure change -> configure(change);
+            case Action.SendRecord send -> send(send);
             case Action.StartProducer(ProducerPlan plan) -> produce(plan);
             case Action.StartConsumer(ConsumerPlan plan) -> consume(plan);
             case Action.StopClient _ ->
@@ -103,7 +112,7 @@ final class ActionCommands {
                                     "A consumer calls pause() or resume(). A producer stops or goes"
                                             + " on sending."),
                             action);
-            case Action.Send _, Action.DeleteKey _, Action.SendRecord _ ->
+            case Action.Send _, Action.DeleteKey _ ->
                     serve(
                             say(
                                     "A program calls send(). kafka-console-producer sends each line"
@@ -317,7 +326,7 @@ final class ActionCommands {
                     options.words);
         }
         if (!plan.keys().isEmpty()) {
-            options.addEach("--reader-property", Map.of("parse.key", "true", "key.separator", ":"));
+            options.addEach("--reader-property", WITH_KEYS);
         }
         return kafka(
                 say(
@@ -326,6 +335,31 @@ final class ActionCommands {
                         plan.name()),
                 Tool.CONSOLE_PRODUCER,
                 options.addEach("--command-property", settings).words);
+    }
+
+    /// The console producer reads a record from one line, and cannot choose its partition.
+    private Shown send(Action.SendRecord send) {
+        HandRecord record = send.record();
+        String key = record.key();
+        String value = Objects.requireNonNullElse(record.value(), NULL_MARKER);
+        String line = key == null ? value : key + KEY_SEPARATOR + value;
+        if (record.partition() != LessonProducer.AS_PLANNED
+                || !record.headers().isEmpty()
+                || line.chars().anyMatch(Character::isISOControl)
+                || (key != null && (key.contains(KEY_SEPARATOR) || key.equals(NULL_MARKER)))) {
+            return serve(say("A program calls %s.", "send()"), send);
+        }
+        Options options = new Options().add("--topic", record.topic());
+        if (key != null) {
+            options.addEach("--reader-property", WITH_KEYS);
+        }
+        if (record.value() == null) {
+            options.add("--reader-property", "null.marker=" + NULL_MARKER);
+        }
+        return kafka(
+                say("Sends the record when you type this line: %s", line),
+                Tool.CONSOLE_PRODUCER,
+                options.words);
     }
 
     private Shown consume(ConsumerPlan plan) {

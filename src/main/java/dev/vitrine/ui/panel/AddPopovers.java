@@ -85,6 +85,7 @@ public final class AddPopovers {
     public void record(
             HandRecord first, Node button, Function<HandRecord, CompletableFuture<?>> send) {
         RecordForm form = new RecordForm(first, snapshot);
+        form.offerCommand(() -> List.of(new Action.SendRecord(form.entered())), snapshot);
         show(button, form, form::rejection, () -> send.apply(form.entered()));
     }
 

@@ -16,6 +16,7 @@ import dev.vitrine.tools.ToolJars;
 import dev.vitrine.workload.Administrator;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
@@ -229,6 +230,15 @@ final class ActionCommandsTest {
                         Map.of());
         // A compacted topic takes only records with a key.
         runCommand(new Action.StartProducer(keyed), tool, "Ann:soup\n", " --sync");
+        Action tombstone =
+                new Action.SendRecord(new HandRecord("orXders", -1, "Ben", null, List.of()));
+        assertThat(new ActionCommands(tool.now()).of(tombstone).note()).endsWith(": Ben:NULL");
+        runCommand(tombstone, tool, "Ben:NULL\n", " --sync");
+        Action reader = new Action.StartConsumer(ConsumerPlan.of("reader", "", "orXders"));
+        String printing =
+                " --max-messages 2 --formatter-property print.key=true --command-property"
+                        + " enable.auto.commit=false";
+        assertThat(runCommand(reader, tool, "", printing)).contains("Ann\tsoup", "Ben\tnull");
 
         window.execute(new Action.StartProducer(shop));
         for (Action action :
