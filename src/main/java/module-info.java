@@ -33,6 +33,8 @@ module dev.vitrine {
     opens dev.vitrine.ui to
             javafx.fxml,
             javafx.graphics;
+    opens dev.vitrine.ui.exercise to
+            javafx.fxml;
     opens dev.vitrine.ui.glossary to
             javafx.fxml;
     opens dev.vitrine.ui.lecture to

@@ -92,6 +92,10 @@ final class LanguageOption {
         return read;
     }
 
+    boolean isExercise(Path file) {
+        return library().read(file).isExercise();
+    }
+
     Lesson readExercise(Path exercise) {
         Lesson read = library().read(exercise);
         if (!read.isExercise()) {

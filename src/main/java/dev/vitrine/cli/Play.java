@@ -110,6 +110,10 @@ final class Play implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Path file = in.file(lesson);
+        if (wantsWindow() && Display.missing().isEmpty() && in.isExercise(file)) {
+            WindowLauncher.open(file, null, 1, in.typed());
+            return 0;
+        }
         Lesson parsed = in.read(file);
         int slowdown = slowdown();
         if (opensWindow()) {
@@ -223,13 +227,17 @@ final class Play implements Callable<Integer> {
 
     /// Options that check or write something play the lesson as text.
     private boolean opensWindow() {
-        if (pictures.areWanted() || headless || check || report != null || solution != null) {
+        if (!wantsWindow()) {
             return false;
         }
         Optional<String> missing = Display.missing();
         missing.ifPresent(why ->
                 spec.commandLine().getOut().println(why + ", so the lesson plays here as text."));
         return missing.isEmpty();
+    }
+
+    private boolean wantsWindow() {
+        return !(pictures.areWanted() || headless || check || report != null || solution != null);
     }
 
     private void printWrong(Outcome outcome) {

@@ -78,6 +78,23 @@ public final class RecordingFile {
                 });
     }
 
+    /// A recording with the same content, for another owner.
+    ///
+    /// @throws RecordingException when no temporary file can be written
+    public static Recording copy(Recording recording, String title) {
+        try {
+            Path file = Files.createTempFile("vitrine-recording-", SUFFIX);
+            try {
+                save(recording, title, file);
+                return open(file);
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new RecordingException("the recording cannot be copied: " + e.getMessage(), e);
+        }
+    }
+
     private static void writeAll(Recording recording, RecordingWriter to) {
         long size = recording.size();
         long entries = recording.entries();

@@ -18,7 +18,8 @@ record CourseActions(
         UserLessons own,
         StageRecordings stages,
         LessonLayout layout,
-        CourseSwitch course)
+        CourseSwitch course,
+        ExerciseSwitch exercises)
         implements CoursePage.Actions {
     @Override
     public void start(Path lesson, int chapter) {
@@ -47,6 +48,7 @@ record CourseActions(
 
     @Override
     public void explore() {
+        exercises.leave();
         layout.explore();
         course.hide();
     }

@@ -117,7 +117,8 @@ final class Keys {
         /// Whether the lesson view is shown. Then keys answer questions and go on in the lesson.
         boolean isLessonShown();
 
-        /// Whether the page of the course is shown. Then keys do nothing to what it covers.
+        /// Whether the page of the course or of an exercise is shown. Then keys do nothing to what
+        /// it covers.
         boolean isCourseShown();
 
         void closeCourse();

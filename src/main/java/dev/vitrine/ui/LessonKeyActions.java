@@ -15,6 +15,7 @@ record LessonKeyActions(
         LessonLayout layout,
         LessonSidebar sidebar,
         CourseSwitch course,
+        ExerciseSwitch exercises,
         Lecture presenter)
         implements Keys.LessonActions {
     @Override
@@ -34,7 +35,7 @@ record LessonKeyActions(
 
     @Override
     public boolean isCourseShown() {
-        return course.isShown();
+        return course.isShown() || exercises.isShown();
     }
 
     @Override

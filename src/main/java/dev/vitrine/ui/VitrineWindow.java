@@ -95,6 +95,7 @@ public final class VitrineWindow implements AutoCloseable {
     final Lecture lecture;
     private final RunFollower follower;
     final CourseSwitch course;
+    private final ExerciseSwitch exercises;
 
     /// The glossary over the panels. The lesson view has its own.
     final GlossaryPanel glossary;
@@ -186,7 +187,17 @@ public final class VitrineWindow implements AutoCloseable {
                         notifications::cover);
         sessions.setLessonLayout(layout);
         course = new CourseSwitch(regions, layout, view.stage(), () -> coursePage(own, stages));
+        exercises =
+                new ExerciseSwitch(
+                        new ExerciseSwitch.Parts(
+                                regions, bar, layout, course, lessons, sessions, choice, travel),
+                        preferences,
+                        files,
+                        commands,
+                        notifications);
+        lessons.setOnExercise(exercises::open);
         lessons.setOnStart(() -> {
+            exercises.close();
             course.hide();
             layout.open();
         });
@@ -248,7 +259,7 @@ public final class VitrineWindow implements AutoCloseable {
                         lessons.catalogueProperty(),
                         lessons.chosenProperty(),
                         glossary(stages),
-                        new CourseActions(lessons, own, stages, layout, course),
+                        new CourseActions(lessons, own, stages, layout, course, exercises),
                         notifications::cover);
         appearance.onChange(style -> page.applyTheme(style.theme(), style.factor()));
         viewMenu().fill(page.look(), page.glossary());
@@ -274,6 +285,7 @@ public final class VitrineWindow implements AutoCloseable {
         appearance.onChange(style -> {
             films.setTheme(style.theme());
             layout.applyTheme(style);
+            exercises.applyTheme(style);
             glossary.applyTheme(style.theme(), style.factor());
         });
         lesson.languageProperty().addListener((of, before, now) -> renewTexts());
@@ -292,10 +304,13 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onCopied(notifications::info, view.model()::snapshot);
         bar.onLessons(course::show);
         lesson.phaseProperty().subscribe(phase -> bar.offerLessons(phase == Phase.IDLE));
-        bar.onBackToLesson(layout::open);
+        bar.onBackToLesson(exercises::goBack);
         layout.onOpen(() -> bar.backToLesson(""));
         layout.onExplore(() -> bar.backToLesson("‹ " + say("Back to the lesson")));
-        lessons.setOnLeave(() -> bar.backToLesson(""));
+        lessons.setOnLeave(() -> {
+            exercises.close();
+            bar.backToLesson("");
+        });
     }
 
     private ViewMenu viewMenu() {
@@ -339,7 +354,7 @@ public final class VitrineWindow implements AutoCloseable {
                         this::shownGlossary,
                         this::savePicture);
         LessonKeyActions lessonKeys =
-                new LessonKeyActions(lesson, lessons, layout, sidebar, course, lecture);
+                new LessonKeyActions(lesson, lessons, layout, sidebar, course, exercises, lecture);
         new Keys(scene, runKeys, windowKeys, lessonKeys).install();
     }
 
@@ -403,6 +418,7 @@ public final class VitrineWindow implements AutoCloseable {
     /// Ends the cluster. Blocks until the cluster has ended.
     @Override
     public void close() {
+        exercises.close();
         lecture.close();
         view.stop();
         films.close();

@@ -210,8 +210,11 @@ public final class CoursePage extends BorderPane {
         boolean takesFocus = cards.isEmpty() || cards.values().stream().anyMatch(this::hasFocus);
         List<Entry> lessons =
                 all.parts().stream().flatMap(part -> part.lessons().stream()).toList();
-        long done = lessons.stream().filter(lesson -> lesson.progress().done()).count();
-        header.progress.setText(say("%d of %d done", done, lessons.size()));
+        long done =
+                lessons.stream()
+                        .filter(lesson -> !lesson.isExercise() && lesson.progress().done())
+                        .count();
+        header.progress.setText(say("%d of %d done", done, all.size()));
         Entry next = all.next().orElse(null);
         List<AnswerSheet.Entry> answers = actions.answers();
         cards.clear();

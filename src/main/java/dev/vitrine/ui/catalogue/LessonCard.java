@@ -82,7 +82,7 @@ final class LessonCard extends StackPane {
         start.setAccessibleHelp(about());
         start.setOnAction(event -> actions.start(entry.file(), chapter()));
         getChildren().addAll(start, face);
-        if (isReadable()) {
+        if (isReadable() && !entry.isExercise()) {
             addMenu();
         }
     }
@@ -151,6 +151,9 @@ final class LessonCard extends StackPane {
         Progress progress = entry.progress();
         if (!isReadable()) {
             return say("cannot be read");
+        }
+        if (progress.isUnderWay() && entry.isExercise()) {
+            return say("%s of %s tests passed", progress.chapter(), progress.chapters());
         }
         if (progress.isUnderWay()) {
             return say("chapter %d of %d", progress.chapter(), progress.chapters());

@@ -2,6 +2,7 @@ package dev.vitrine.ui.common;
 
 import static dev.vitrine.text.Texts.say;
 
+import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
 import javafx.stage.FileChooser.ExtensionFilter;
 import javafx.stage.Window;
@@ -27,6 +28,7 @@ public final class FilePrompt {
 
     private final Supplier<Window> over;
     private Answer answer = this::ask;
+    private boolean isReplaced;
 
     /// @param over the window that owns the dialog
     public FilePrompt(Supplier<Window> over) {
@@ -36,6 +38,7 @@ public final class FilePrompt {
     /// Replaces the dialog, for tests.
     public void answer(Answer other) {
         answer = other;
+        isReplaced = true;
     }
 
     /// The file to read; null when the user cancels.
@@ -48,6 +51,22 @@ public final class FilePrompt {
     /// @param fileName suggested name
     public @Nullable Path toWrite(ExtensionFilter kind, String fileName) {
         return answer.of(kind, fileName);
+    }
+
+    /// A folder; null when the user cancels.
+    ///
+    /// @param first where the dialog opens; null for the usual folder
+    public @Nullable Path folder(String title, @Nullable Path first) {
+        if (isReplaced) {
+            return answer.of(new ExtensionFilter(title, "*"), "");
+        }
+        DirectoryChooser chooser = new DirectoryChooser();
+        chooser.setTitle(title);
+        if (first != null && Files.isDirectory(first)) {
+            chooser.setInitialDirectory(first.toFile());
+        }
+        File chosen = chooser.showDialog(over.get());
+        return chosen == null ? null : chosen.toPath();
     }
 
     /// On Linux the dialog does not add the ending of the file type. If a file with the ending

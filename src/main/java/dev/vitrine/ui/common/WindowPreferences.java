@@ -257,6 +257,26 @@ public final class WindowPreferences {
                 });
     }
 
+    /// The command that the user has typed for an exercise; empty for none.
+    ///
+    /// @param exercise its id, or the path of the user's own file
+    public String command(String exercise) {
+        return kept.getProperty("command." + exercise, "");
+    }
+
+    public void command(String exercise, String command) {
+        set("command." + exercise, command);
+    }
+
+    /// The folder of that command; empty for none.
+    public String commandFolder(String exercise) {
+        return kept.getProperty("folder." + exercise, "");
+    }
+
+    public void commandFolder(String exercise, String folder) {
+        set("folder." + exercise, folder);
+    }
+
     /// What the user predicted in all lessons.
     public List<AnswerSheet.Entry> answers() {
         List<AnswerSheet.Entry> found = new ArrayList<>();

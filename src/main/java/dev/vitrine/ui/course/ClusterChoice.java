@@ -44,6 +44,11 @@ public final class ClusterChoice {
         return setup;
     }
 
+    /// Whether broker 1 of the next cluster gets Kafka's own port.
+    public boolean usesKafkaPort() {
+        return setup.firstPort() == ClusterSetup.KAFKA_PORT;
+    }
+
     /// Chooses the port of the next cluster, and of later windows.
     ///
     /// @param kafkaPort false for Vitrine's own port

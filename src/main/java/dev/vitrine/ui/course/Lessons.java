@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// The lessons in the window: the list, their language, the user's progress, and the current
@@ -57,6 +58,7 @@ public final class Lessons {
     private LessonLibrary library;
     private Runnable started = () -> {};
     private Runnable left = () -> {};
+    private BiConsumer<Path, Lesson> onExercise = (file, lesson) -> {};
 
     /// The current lesson; null in free play.
     private @Nullable Path playing;
@@ -103,6 +105,11 @@ public final class Lessons {
     /// @param action runs when the user leaves the lesson for free play
     public void setOnLeave(Runnable action) {
         left = action;
+    }
+
+    /// @param action opens an exercise, in place of the start of a lesson
+    public void setOnExercise(BiConsumer<Path, Lesson> action) {
+        onExercise = action;
     }
 
     /// Null until the files are read.
@@ -195,7 +202,7 @@ public final class Lessons {
     }
 
     /// The key of a lesson in the preferences.
-    private String name(Path file) {
+    public String name(Path file) {
         return library.has(file) ? Catalogue.idOf(file) : file.toString();
     }
 
@@ -211,6 +218,13 @@ public final class Lessons {
             add(parts, part.title(), part.about(), lessons);
         }
         add(parts, say("More lessons"), "", List.copyOf(left.values()));
+        LessonLibrary exercises = from.exercises();
+        List<Course.Part> about = course(exercises);
+        add(
+                parts,
+                about.isEmpty() ? say("Exercises") : about.getFirst().title(),
+                about.isEmpty() ? "" : about.getFirst().about(),
+                exercises.files().stream().map(file -> entry(exercises, terms, file)).toList());
         List<Path> there = own.stream().filter(Files::isRegularFile).toList();
         add(
                 parts,
@@ -259,7 +273,8 @@ public final class Lessons {
                     names(read.introduces(), terms),
                     terms.mentions(read).stream().map(Term::word).toList(),
                     new Progress(0, read.chapters().size(), false),
-                    "");
+                    "",
+                    read.isExercise());
         } catch (LessonFileException e) {
             return new Entry(
                     file,
@@ -300,6 +315,15 @@ public final class Lessons {
             catalogue.set(all.with(file, now));
         }
         model.nextProperty().set(done ? next().map(Entry::title).orElse("") : "");
+    }
+
+    /// Stores how many tests of an exercise a program has passed, if that is the best result.
+    public void keepTests(Path file, int passed, int tests) {
+        preferences.progress(name(file), new Progress(passed, tests, passed == tests));
+        Catalogue all = catalogue.get();
+        if (all != null) {
+            catalogue.set(all.with(file, preferences.progress(name(file))));
+        }
     }
 
     private Optional<Entry> next() {
@@ -356,6 +380,12 @@ public final class Lessons {
     }
 
     private void play(Path id, Lesson lesson, int chapter, int step) {
+        if (lesson.isExercise()) {
+            playing = null;
+            showWelcome(false);
+            onExercise.accept(id, lesson);
+            return;
+        }
         playing = id;
         answersOfRun.clear();
         // The same answer as before is a new answer, too.

@@ -158,6 +158,19 @@ public final class Sessions {
         commands.run(() -> sessionSwitch.end(none));
     }
 
+    /// Ends the running cluster, and starts none.
+    ///
+    /// @return blocks until the cluster has ended; any thread may run it
+    public Runnable end() {
+        int none = leave();
+        notifications.progressEnded();
+        lessonModel.leave();
+        view.attach(new EventHub(), null);
+        Runnable ending = () -> sessionSwitch.end(none);
+        commands.run(ending);
+        return ending;
+    }
+
     /// Starts free play with other timings, if the running cluster may end.
     public void playFreely(TimingPreset with) {
         askBeforeEnd(() -> {

@@ -19,6 +19,9 @@ final class CellWidths {
     /// Long texts are cut to this before older records lose their cells.
     private static final double PITCH_CROWDED = 128;
 
+    /// A longer value does not make the cells wider. Its tip has it.
+    private static final double VALUE_MAX = 104;
+
     /// Around a text, with the gap between two cells.
     private static final double AIR = 12;
 
@@ -53,7 +56,7 @@ final class CellWidths {
             keys = Math.max(keys, drawing.width(text(record), TextStyle.SMALL_STRONG) + AIR);
             values = Math.max(values, drawing.width(text(record), TextStyle.TITLE) + AIR);
             double value = drawing.width(RecordText.belowKey(record), TextStyle.BODY) + AIR;
-            values = value > PITCH_CROWDED ? values : Math.max(values, value);
+            values = value > VALUE_MAX ? values : Math.max(values, value);
         }
         double share = Math.floor(room / Math.max(1, count) / STEP) * STEP;
         double least = Math.min(stepped(keys), PITCH_CROWDED);

@@ -5,6 +5,7 @@ import dev.vitrine.event.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Set;
 
 /// What the test of an exercise adds to the picture. Its texts are in the window's language.
 ///
@@ -22,21 +23,18 @@ public record Findings(@Nullable OwnProgram own, List<Mark> marks) {
         TopicPartition partition();
 
         String text();
-
-        /// The offset at which the words stand.
-        long offset();
     }
 
     /// Records that are wrong. Each gets a frame.
     ///
     /// @param offsets in order, at least one
     public record Records(TopicPartition partition, List<Long> offsets, String text)
-            implements Mark {
-        @Override
-        public long offset() {
-            return offsets.getFirst();
-        }
-    }
+            implements Mark {}
+
+    /// The same for records whose offsets are not known. If the log has none of these values, the
+    /// words stand alone.
+    public record Alike(TopicPartition partition, Set<String> values, String text)
+            implements Mark {}
 
     /// An offset that a group had committed.
     public record Committed(TopicPartition partition, long offset, String text) implements Mark {}

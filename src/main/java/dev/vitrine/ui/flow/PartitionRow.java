@@ -23,6 +23,7 @@ import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.log.MarkNames;
 import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.stage.ClientColours;
@@ -144,7 +145,8 @@ final class PartitionRow {
                         new LogScroll(partition, columns).first(sheet.input().nowMs()),
                         count() - columns / 2 - 1);
         return marks.stream()
-                .mapToLong(mark -> Math.max(0, mark.offset() - columns / 4))
+                .flatMapToLong(PartitionRow::offsets)
+                .map(offset -> Math.max(0, offset - columns / 4))
                 .reduce(newest, Math::min);
     }
 
@@ -195,7 +197,7 @@ final class PartitionRow {
             new StageLogElements(drawn).addLinks();
         }
         if (density.hasOffsets()) {
-            offsets(row, track);
+            writeOffsets(row, track);
         }
         double top = cells.bottom() + (density.hasOffsets() ? OFFSETS : 2);
         Box lines = new Box(room.x(), top, room.width(), room.bottom() - BELOW - top);
@@ -204,7 +206,7 @@ final class PartitionRow {
         readers.forEach(reader -> draw(reader, track, names));
     }
 
-    private void offsets(LogRow row, LogTrack track) {
+    private void writeOffsets(LogRow row, LogTrack track) {
         if (sheet.drawing().width(grouped(count()), TextStyle.MONO) < track.window().cellWidth()) {
             new LogLabels(row, track).offsets(track.box().bottom() + OFFSETS / 2 + 1);
         }
@@ -212,31 +214,42 @@ final class PartitionRow {
 
     private void draw(Findings.Mark mark, LogTrack track, MarkNames names) {
         String id = partition.id() + "-" + marks.indexOf(mark);
-        switch (mark) {
-            case Findings.Records records -> {
-                Tint red = Tint.of(Ink.DANGER);
-                for (long offset : records.offsets()) {
-                    if (track.window().shows(offset) && offset < count()) {
-                        Box box = track.cell(offset).inset(-1.5);
-                        sheet.drawing()
-                                .add(
-                                        new Shape.Plate(
-                                                box,
-                                                FRAME_RADIUS,
-                                                null,
-                                                red,
-                                                FRAME,
-                                                Shape.Dash.SOLID));
-                    }
-                }
-                Words words = new Words("wrong-" + id, mark.text(), Ink.DANGER_TEXT, null);
-                write(words, MarkNames.HERE, mark.offset(), track, names);
-            }
-            case Findings.Committed _ -> {
-                Words words = new Words("moment-" + id, mark.text(), Ink.ACCENT, null);
-                write(words, MarkNames.COMMITTED, mark.offset(), track, names);
+        if (mark instanceof Findings.Committed(var _, long offset, String text)) {
+            Words words = new Words("moment-" + id, text, Ink.ACCENT, null);
+            write(words, MarkNames.COMMITTED, offset, track, names);
+            return;
+        }
+        List<Long> offsets = offsets(mark).boxed().toList();
+        if (mark instanceof Findings.Alike alike) {
+            offsets =
+                    records().stream()
+                            .filter(record -> alike.values().contains(RecordText.content(record)))
+                            .map(RecordRow::offset)
+                            .toList();
+        }
+        for (long offset : offsets) {
+            if (track.window().shows(offset)) {
+                // The inner frame keeps the red apart from the colour of the cell.
+                frame(track.cell(offset).inset(FRAME / 2), Sheet.CARD);
+                frame(track.cell(offset).inset(-FRAME / 2), Tint.of(Ink.DANGER));
             }
         }
+        Words words = new Words("wrong-" + id, mark.text(), Ink.DANGER_TEXT, null);
+        write(words, MarkNames.HERE, offsets.isEmpty() ? -1 : offsets.getFirst(), track, names);
+    }
+
+    private void frame(Box box, Tint tint) {
+        sheet.drawing()
+                .add(new Shape.Plate(box, FRAME_RADIUS, null, tint, FRAME, Shape.Dash.SOLID));
+    }
+
+    /// The offsets that a mark names.
+    private static LongStream offsets(Findings.Mark mark) {
+        return switch (mark) {
+            case Findings.Records records -> records.offsets().stream().mapToLong(Long::longValue);
+            case Findings.Committed committed -> LongStream.of(committed.offset());
+            case Findings.Alike _ -> LongStream.empty();
+        };
     }
 
     private void draw(Reader reader, LogTrack track, MarkNames names) {

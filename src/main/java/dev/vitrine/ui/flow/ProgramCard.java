@@ -116,10 +116,12 @@ final class ProgramCard {
         }
         long read = seen.stream().mapToLong(OutsideClient::read).sum();
         long written = seen.stream().mapToLong(OutsideClient::written).sum();
-        if (read > 0 && !program.isStreams()) {
+        // The totals of a client go with its card.
+        boolean hasTotals = !program.isStreams() && clients.size() == program.clients().size();
+        if (read > 0 && hasTotals) {
             fact(say("has fetched %s", grouped(read)), Ink.TEXT);
         }
-        if (written > 0 && !program.isStreams()) {
+        if (written > 0 && hasTotals) {
             fact(say("has written %s", grouped(written)), Ink.TEXT);
         }
     }

@@ -122,7 +122,7 @@ public final class RecordText {
     }
 
     /// The value without the record's id and without the dots that fill it up.
-    static String content(RecordRow row) {
+    public static String content(RecordRow row) {
         String value = row.value();
         String id = row.id() == null ? "" : row.id().toString();
         String content =

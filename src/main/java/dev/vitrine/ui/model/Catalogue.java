@@ -19,6 +19,7 @@ public record Catalogue(List<Part> parts) {
     /// @param terms the terms that it introduces; it is found by them, too
     /// @param uses the terms in its texts
     /// @param trouble why it can't be played, with line and column; empty when it can
+    /// @param isExercise whether the student writes a program. Its progress counts passed tests
     public record Entry(
             Path file,
             String title,
@@ -29,7 +30,23 @@ public record Catalogue(List<Part> parts) {
             List<String> terms,
             List<String> uses,
             Progress progress,
-            String trouble) {
+            String trouble,
+            boolean isExercise) {
+        /// A lesson that is no exercise.
+        public Entry(
+                Path file,
+                String title,
+                String summary,
+                String level,
+                int minutes,
+                List<String> tags,
+                List<String> terms,
+                List<String> uses,
+                Progress progress,
+                String trouble) {
+            this(file, title, summary, level, minutes, tags, terms, uses, progress, trouble, false);
+        }
+
         /// The file's name without its ending.
         public String id() {
             return idOf(file);
@@ -37,7 +54,17 @@ public record Catalogue(List<Part> parts) {
 
         public Entry with(Progress other) {
             return new Entry(
-                    file, title, summary, level, minutes, tags, terms, uses, other, trouble);
+                    file,
+                    title,
+                    summary,
+                    level,
+                    minutes,
+                    tags,
+                    terms,
+                    uses,
+                    other,
+                    trouble,
+                    isExercise);
         }
 
         /// Whether each word starts a word of the title or the tags.
@@ -73,8 +100,11 @@ public record Catalogue(List<Part> parts) {
         return dot < 0 ? name : name.substring(0, dot);
     }
 
+    /// Without the exercises, which are apart from the order of the course.
     private Stream<Entry> lessons() {
-        return parts.stream().flatMap(part -> part.lessons().stream());
+        return parts.stream()
+                .flatMap(part -> part.lessons().stream())
+                .filter(entry -> !entry.isExercise());
     }
 
     /// The lesson with this id.

@@ -223,6 +223,13 @@ public final class RunView implements AutoCloseable {
                 (travel.isPast() ? model.snapshot().traffic() : traffic).dates().at(shownMs));
     }
 
+    /// Ends the recording of the live run, and shows its last moment. The run may end then.
+    public void freeze() {
+        pulse.catchUp();
+        pulse.detach();
+        travel.goTo(travel.recording().lastMs());
+    }
+
     /// Ends the updates.
     public void stop() {
         pulse.stop();

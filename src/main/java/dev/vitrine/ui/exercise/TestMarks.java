@@ -1,0 +1,114 @@
+package dev.vitrine.ui.exercise;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.exercise.TestResult;
+import dev.vitrine.lesson.Exercise;
+import dev.vitrine.lesson.expression.Results.Finding;
+import dev.vitrine.lesson.expression.Results.Kind;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.ui.flow.Findings;
+import dev.vitrine.ui.flow.Findings.Mark;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/// What the picture marks of a test that has ended, at any of its moments.
+///
+/// @param atKill the offsets of the exercise's group when the program was killed; empty if it was
+///   not
+record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
+    /// Exercises check in this order. Only the first kind that there is gets marks: it is the one
+    /// that the reason speaks of, and a test may allow the others.
+    private static final List<Kind> KINDS =
+            List.of(Kind.FOREIGN, Kind.MISSING, Kind.REORDERED, Kind.DOUBLED);
+
+    /// The records that words name.
+    private static final int NAMES_MAX = 5;
+
+    /// @param ms the shown moment
+    /// @param logEnds where the logs end then
+    List<Mark> at(long ms, ToLongFunction<TopicPartition> logEnds) {
+        List<Mark> marks = new ArrayList<>();
+        for (Lag lag : ms < result.momentMs() ? List.<Lag>of() : atKill) {
+            if (lag.committed() >= 0) {
+                String text = say("committed %s when it was killed", grouped(lag.committed()));
+                marks.add(new Findings.Committed(lag.id(), lag.committed(), text));
+            }
+        }
+        Map<TopicPartition, List<Finding>> byPartition = new LinkedHashMap<>();
+        for (Finding finding : wrong()) {
+            TopicPartition id =
+                    Objects.requireNonNullElse(
+                            finding.item().partition(), new TopicPartition(exercise.writes(), 0));
+            byPartition.computeIfAbsent(id, _ -> new ArrayList<>()).add(finding);
+        }
+        byPartition.forEach(
+                (id, findings) -> marks.add(mark(id, logEnds.applyAsLong(id), findings)));
+        return marks;
+    }
+
+    private List<Finding> wrong() {
+        return KINDS.stream()
+                .map(result::findings)
+                .filter(findings -> !findings.isEmpty() && !result.passed())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private static Mark mark(TopicPartition id, long logEnd, List<Finding> findings) {
+        Finding first = findings.getFirst();
+        String names = names(findings);
+        Set<String> values =
+                findings.stream().map(each -> each.item().value()).collect(Collectors.toSet());
+        if (first.item().partition() == null) {
+            // A line of the input has no offset. A leader may have it until it dies.
+            return new Findings.Alike(id, values, say("lost in the end: %s", names));
+        }
+        List<Long> offsets =
+                findings.stream()
+                        .map(each -> each.item().offset())
+                        .filter(offset -> offset < logEnd)
+                        .sorted()
+                        .toList();
+        if (!offsets.isEmpty()) {
+            return new Findings.Records(id, offsets, words(first.kind(), names));
+        }
+        String later =
+                switch (first.kind()) {
+                    case DOUBLED -> say("will be written again: %s", names);
+                    case REORDERED -> say("will come too late: %s", names);
+                    case MISSING -> say("will get no result: %s", names);
+                    case FOREIGN, KEYLESS -> say("will match no input: %s", names);
+                };
+        return new Findings.Alike(id, values, later);
+    }
+
+    private static String words(Kind kind, String names) {
+        return switch (kind) {
+            case DOUBLED -> say("there twice: %s", names);
+            case REORDERED -> say("out of order: %s", names);
+            case MISSING -> say("skipped: %s", names);
+            case FOREIGN, KEYLESS -> say("matches no input: %s", names);
+        };
+    }
+
+    private static String names(List<Finding> findings) {
+        List<String> names =
+                findings.stream()
+                        .map(each ->
+                                each.kind() == Kind.REORDERED ? each.item().value() : each.name())
+                        .distinct()
+                        .toList();
+        String some = String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)));
+        return names.size() > NAMES_MAX ? some + ", …" : some;
+    }
+}
