@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import java.util.SortedMap;
 import dev.vitrine.env.SecondListener;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
@@ -106,11 +107,8 @@ final class ClusterOptions {
     }
 
     private ClusterSetup read(Consumer<String> warn) {
-        ServerProperties file =
-                config == null
-                        ? ServerProperties.NONE
-                        : ServerProperties.of(
-                                config.toString(), PropertiesFile.read(config), settings.keySet());
+        Map<String, String> set = new TreeMap<>(settings);
+        ServerProperties file = readFile(set);
         Optional<SecondListener> second =
                 advertised == null ? file.second() : Optional.of(listenerAt(advertised));
         // --port takes its port from the file's second listener, too.
@@ -120,7 +118,7 @@ final class ClusterOptions {
         }
         file.remarks().forEach(warn);
         Map<String, String> all = new TreeMap<>(file.settings());
-        all.putAll(settings);
+        all.putAll(set);
         return new ClusterSetup(
                 brokers == null ? OptionalInt.empty() : OptionalInt.of(brokers),
                 port == null ? file.port() : OptionalInt.of(port),
@@ -128,6 +126,20 @@ final class ClusterOptions {
                 racks,
                 all,
                 file.skipped());
+    }
+
+    /// @param set the values of `--set`. Those about listeners are taken out, and read like lines
+    ///   of the file
+    private ServerProperties readFile(Map<String, String> set) {
+        SortedMap<String, String> values =
+                config == null ? new TreeMap<>() : PropertiesFile.read(config);
+        for (String name : List.of(FileListeners.LISTENERS, FileListeners.ADVERTISED)) {
+            Optional.ofNullable(set.remove(name)).ifPresent(value -> values.put(name, value));
+        }
+        if (config == null && values.isEmpty()) {
+            return ServerProperties.NONE;
+        }
+        return ServerProperties.of(config == null ? "--set" : config.toString(), values, set.keySet());
     }
 
     private static SecondListener moved(SecondListener listener, Consumer<String> warn) {

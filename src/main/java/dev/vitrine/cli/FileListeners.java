@@ -22,8 +22,8 @@ final class FileListeners {
     /// A host name or an IPv4 address.
     static final String HOST = "[A-Za-z0-9][\\w.-]{0,252}";
 
-    private static final String LISTENERS = "listeners";
-    private static final String ADVERTISED = "advertised.listeners";
+    static final String LISTENERS = "listeners";
+    static final String ADVERTISED = "advertised.listeners";
     private static final String CONTROLLERS = "controller.listener.names";
     private static final String PROTOCOLS = "listener.security.protocol.map";
 

@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Main;
@@ -18,6 +19,7 @@ final class Served implements AutoCloseable {
 
     private final Process process;
     private final BufferedReader lines;
+    private final Path errors;
 
     Served(Path temporary, String... args) throws IOException {
         List<String> command = new ArrayList<>();
@@ -29,8 +31,9 @@ final class Served implements AutoCloseable {
         command.add(Main.class.getName());
         command.addAll(List.of("serve", "--port", "0"));
         command.addAll(List.of(args));
+        errors = Files.createTempFile(temporary, "errors", ".txt");
         process =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+                new ProcessBuilder(command).redirectError(errors.toFile()).start();
         lines = process.inputReader(StandardCharsets.UTF_8);
     }
 
@@ -45,6 +48,11 @@ final class Served implements AutoCloseable {
 
     void awaitReady() throws IOException {
         assertThat(lines.readLine()).startsWith("READY bootstrap=127.0.0.1:");
+    }
+
+    /// What it has written to standard error.
+    List<String> errors() throws IOException {
+        return Files.readAllLines(errors);
     }
 
     String answer(String line) throws IOException {

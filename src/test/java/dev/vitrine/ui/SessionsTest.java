@@ -1,5 +1,9 @@
 package dev.vitrine.ui;
 
+import java.nio.file.Path;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.live.WebBrowser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.env.SecondListener;
@@ -36,6 +40,22 @@ class SessionsTest {
             Await.until("another cluster", () -> open.window().session() != null);
             assertThat(open.session()).isNotSameAs(before);
             assertThat(open.session().cluster().bootstrap()).isEqualTo(address);
+        }
+    }
+
+    @Test
+    void windowHasTheBrokersThatWereAskedForAndSaysWhatTheyRefuse() throws IOException {
+        int port = FreePorts.three();
+        StartOptions options = StartOptions.ofFreePlay().with(ClusterSetup.of(1, port));
+        LessonLibrary lessons = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        try (OpenWindow open = OpenWindow.with(options, lessons)) {
+            Await.until("the cluster", () -> open.window().session() != null);
+            assertThat(open.session().cluster().bootstrap()).isEqualTo("127.0.0.1:" + port);
+            assertThat(Fx.on(() -> open.node("#use-kafka-port").isVisible())).isTrue();
+
+            WebBrowser.visit(port);
+
+            Await.until("the message", () -> open.window().notifications().shown().contains("it speaks HTTP"));
         }
     }
 
