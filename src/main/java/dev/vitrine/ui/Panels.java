@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.common.Notifications;
 import static dev.vitrine.text.Texts.english;
 
 import dev.vitrine.ui.common.Appearance;
@@ -124,16 +125,17 @@ final class Panels {
 
     /// Puts the panels and the bars into the window.
     ///
-    /// @param coveredStage the stage with the window's messages
+    /// @param messages has the stage with the window's messages
     /// @param glossary opens over the right side, below the top bar
     void arrange(
             WindowRegions regions,
             Node topBar,
-            Node coveredStage,
+            Notifications messages,
             Node filmBar,
             Node timeBar,
             GlossaryPanel glossary) {
-        regions.stagePlace().getChildren().setAll(coveredStage, picture, zoom);
+        regions.stagePlace().getChildren().setAll(messages.pane(), picture, zoom);
+        messages.keepAbove(picture);
         StackPane.setAlignment(picture, Pos.BOTTOM_LEFT);
         StackPane.setMargin(picture, new Insets(0, 0, ZOOM_MARGIN, ZOOM_MARGIN));
         StackPane.setAlignment(zoom, Pos.BOTTOM_RIGHT);

@@ -227,7 +227,7 @@ public final class VitrineWindow implements AutoCloseable {
                         inspector,
                         records,
                         tabs);
-        panels.arrange(regions, bar.row(), notifications.pane(), films.bar(), timeBar, glossary);
+        panels.arrange(regions, bar.row(), notifications, films.bar(), timeBar, glossary);
         regions.layouts().getChildren().addAll(layout.view(), busy);
         regions.root().getChildren().add(overlays.node());
         regions.root().getChildren().add(lecture.cover());

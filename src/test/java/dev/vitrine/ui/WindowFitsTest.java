@@ -326,6 +326,9 @@ class WindowFitsTest {
             Node close = node(".notification-bar .close-button");
             assertThat(close.localToScene(close.getLayoutBounds()).getMaxX())
                     .isLessThan(node("#zoom").localToScene(0, 0).getX());
+            Node picture = node("#picture");
+            assertThat(picture.localToScene(picture.getLayoutBounds()).getMaxY())
+                    .isLessThanOrEqualTo(node(".notification-bar").localToScene(0, 0).getY());
             return true;
         });
     }

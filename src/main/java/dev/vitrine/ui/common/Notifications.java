@@ -1,5 +1,6 @@
 package dev.vitrine.ui.common;
 
+import javafx.scene.layout.Region;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.theme.Styles;
@@ -45,6 +46,16 @@ public final class Notifications {
         covered.setShowFromTop(false);
         panes.add(covered);
         return covered;
+    }
+
+    /// Keeps a control at the bottom of [#pane] above the messages, so that it hides none of them.
+    public void keepAbove(Node control) {
+        pane.getChildrenUnmodifiable()
+                .subscribe(() -> {
+                    if (pane.lookup(".notification-bar") instanceof Region bar) {
+                        control.translateYProperty().bind(bar.heightProperty().negate());
+                    }
+                });
     }
 
     /// Shows the progress of a running task until it ends.
