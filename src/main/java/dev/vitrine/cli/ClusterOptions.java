@@ -1,6 +1,5 @@
 package dev.vitrine.cli;
 
-import java.util.SortedMap;
 import dev.vitrine.env.SecondListener;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -139,7 +139,8 @@ final class ClusterOptions {
         if (config == null && values.isEmpty()) {
             return ServerProperties.NONE;
         }
-        return ServerProperties.of(config == null ? "--set" : config.toString(), values, set.keySet());
+        return ServerProperties.of(
+                config == null ? "--set" : config.toString(), values, set.keySet());
     }
 
     private static SecondListener moved(SecondListener listener, Consumer<String> warn) {

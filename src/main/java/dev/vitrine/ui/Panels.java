@@ -1,9 +1,9 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.common.Notifications;
 import static dev.vitrine.text.Texts.english;
 
 import dev.vitrine.ui.common.Appearance;
+import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.glossary.GlossaryPanel;

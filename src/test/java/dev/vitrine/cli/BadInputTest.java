@@ -261,6 +261,7 @@ class BadInputTest {
     private static List<Path> folders(Path in) throws IOException {
         try (Stream<Path> children = Files.list(in)) {
             return children.filter(each -> each.getFileName().toString().startsWith("vitrine-"))
+                    .filter(Files::isDirectory)
                     .toList();
         }
     }

@@ -117,7 +117,8 @@ class ClusterOptionsTest {
 
     @Test
     void listenersCanBeSetWithAndWithoutAFile() throws IOException {
-        assertThat(setup("--config", file(KRAFT), "--set", "listeners=PLAINTEXT://:7000").port()).hasValue(7000);
+        assertThat(setup("--config", file(KRAFT), "--set", "listeners=PLAINTEXT://:7000").port())
+                .hasValue(7000);
 
         ClusterSetup setup = setup("--set", "advertised.listeners=A://localhost:7000,B://lab:8000");
         assertThat(setup.port()).hasValue(7000);

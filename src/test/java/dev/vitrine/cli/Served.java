@@ -1,6 +1,5 @@
 package dev.vitrine.cli;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Main;
@@ -8,6 +7,7 @@ import dev.vitrine.Main;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +32,7 @@ final class Served implements AutoCloseable {
         command.addAll(List.of("serve", "--port", "0"));
         command.addAll(List.of(args));
         errors = Files.createTempFile(temporary, "errors", ".txt");
-        process =
-                new ProcessBuilder(command).redirectError(errors.toFile()).start();
+        process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
         lines = process.inputReader(StandardCharsets.UTF_8);
     }
 

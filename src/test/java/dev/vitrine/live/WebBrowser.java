@@ -14,7 +14,8 @@ public final class WebBrowser {
     /// Returns when the broker has closed the connection.
     public static void visit(int port) throws IOException {
         try (Socket socket = new Socket(Ports.LOOPBACK, port)) {
-            socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream()
+                    .write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
             DataInputStream answer = new DataInputStream(socket.getInputStream());
             assertThatThrownBy(answer::readByte).isInstanceOf(IOException.class);
         }

@@ -1,16 +1,15 @@
 package dev.vitrine.ui;
 
-import java.nio.file.Path;
-import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.live.WebBrowser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.env.SecondListener;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.FreePorts;
+import dev.vitrine.live.WebBrowser;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.run.Session;
 
 import org.junit.jupiter.api.Tag;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /// One cluster runs at a time, however fast a person wants another.
@@ -55,7 +55,9 @@ class SessionsTest {
 
             WebBrowser.visit(port);
 
-            Await.until("the message", () -> open.window().notifications().shown().contains("it speaks HTTP"));
+            Await.until(
+                    "the message",
+                    () -> open.window().notifications().shown().contains("it speaks HTTP"));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.common;
 
-import javafx.scene.layout.Region;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.theme.Styles;
@@ -9,6 +8,7 @@ import javafx.animation.Animation;
 import javafx.animation.PauseTransition;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
 import javafx.util.Duration;
 
 import org.controlsfx.control.NotificationPane;
