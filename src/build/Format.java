@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
-/// google-java-format (AOSP style) over every Java file under `src`, run by the build on the
+/// google-java-format (AOSP style) over every Java file under `src` and `scenarios`, run by the build on the
 /// toolchain's JDK because Maven's own may be too old for it.
 ///
 /// `check STAMP` exits 1 and names the files that are not as the formatter would have them; `apply
@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 /// everything is known to be formatted; older files are not read again.
 final class Format {
     private static final Path SOURCES = Path.of("src");
+
+    /// It has the starter files of the exercises.
+    private static final Path SCENARIOS = Path.of("scenarios");
+
     private static final int PASSES_MAX = 4;
 
     private Format() {}
@@ -32,9 +36,10 @@ final class Format {
         Files.deleteIfExists(complaint(stamp));
         Instant started = Instant.now();
         String only = args[2];
+        boolean isAll = only.equals(SOURCES.toString());
         List<Path> changed =
                 filesChangedSince(stamp).stream()
-                        .filter(file -> file.toString().replace('\\', '/').contains(only))
+                        .filter(file -> isAll || file.toString().replace('\\', '/').contains(only))
                         .toList();
         var unformatted = new ConcurrentSkipListSet<Path>();
         var broken = new ConcurrentSkipListSet<String>();
@@ -64,7 +69,7 @@ final class Format {
                             + unformatted.stream().map(Path::toString).collect(joining(", ")));
             return;
         }
-        if (!only.equals(SOURCES.toString())) {
+        if (!isAll) {
             return;
         }
         if (Files.notExists(stamp)) {
@@ -106,7 +111,7 @@ final class Format {
     private static List<Path> filesChangedSince(Path stamp) throws IOException {
         Instant known =
                 Files.exists(stamp) ? Files.getLastModifiedTime(stamp).toInstant() : Instant.MIN;
-        try (Stream<Path> files = Files.walk(SOURCES)) {
+        try (Stream<Path> files = Stream.concat(Files.walk(SOURCES), Files.walk(SCENARIOS))) {
             return files.filter(file -> file.toString().endsWith(".java"))
                     .filter(file -> modified(file).isAfter(known))
                     .toList();

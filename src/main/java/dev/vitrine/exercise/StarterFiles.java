@@ -93,7 +93,7 @@ public final class StarterFiles {
         return written;
     }
 
-    private static Path sourceOf(String className) throws IOException {
+    static Path sourceOf(String className) throws IOException {
         try {
             Class<?> member = Class.forName(className, false, StarterFiles.class.getClassLoader());
             return Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -98,7 +98,7 @@ final class ExamplePrograms {
         return EXERCISES.read(EXERCISES.find(id).orElseThrow());
     }
 
-    private static void run(String tool, List<String> arguments) {
+    static void run(String tool, List<String> arguments) {
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said, true);
         int code =
