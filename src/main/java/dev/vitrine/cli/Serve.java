@@ -114,7 +114,7 @@ final class Serve implements Callable<Integer> {
                 LiveRun run = LiveRun.start(config, TimingPreset.PRODUCTION, hub);
                 // The clients end cleanly even if the data is not kept.
                 Workload clients = run.workload();
-                Auditor auditor = recorder == null ? null : record(recorder, run)) {
+                Auditor auditor = recorder == null ? null : run.recordTo(recorder)) {
             Cluster cluster = run.cluster();
             cluster.notices().forEach(this::warn);
             if (config.second().isPresent()) {
@@ -144,18 +144,6 @@ final class Serve implements Callable<Integer> {
 
     private ClusterConfig config(ClusterSetup setup) {
         return setup.config(TimingPreset.PRODUCTION, data);
-    }
-
-    /// Records everything that is not in the events: frames, record batches and the ledger.
-    ///
-    /// @return the auditor, which finds lost records for the ledger
-    private static Auditor record(Recorder to, LiveRun run) {
-        run.cluster().keepFrames(true);
-        run.cluster().captureBytes(to::add);
-        run.workload().journal(to::add);
-        Auditor auditor = run.startAuditor();
-        to.show(auditor::observe);
-        return auditor;
     }
 
     /// Runs when the process receives a signal. Closes the cluster first and the recording last.

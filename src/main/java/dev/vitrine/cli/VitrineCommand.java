@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import java.util.List;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.lesson.json.JsonFile;
@@ -139,6 +140,8 @@ public final class VitrineCommand implements Callable<Integer> {
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)
+                // In the command after -- an @file belongs to the user's program.
+                .setExpandAtFiles(!List.of(args).contains("--"))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionStrategy(VitrineCommand::execute)
                 .setParameterExceptionHandler((error, ignored) -> {
