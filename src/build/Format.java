@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
-/// google-java-format (AOSP style) over every Java file under `src` and `scenarios`, run by the build on the
-/// toolchain's JDK because Maven's own may be too old for it.
+/// google-java-format (AOSP style) over every Java file under `src` and `scenarios`, run by the
+/// build on the toolchain's JDK because Maven's own may be too old for it.
 ///
 /// `check STAMP` exits 1 and names the files that are not as the formatter would have them; `apply
 /// STAMP PATH...` rewrites those under the paths. STAMP is a file whose time says since when

@@ -1,6 +1,5 @@
 package dev.vitrine.cli;
 
-import java.util.List;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.lesson.json.JsonFile;
@@ -34,6 +33,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 

@@ -1,12 +1,12 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.run.RecordedRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.run.RecordedRun;
 import dev.vitrine.text.BackToEnglish;
 
 import org.junit.jupiter.api.Tag;
@@ -57,7 +57,9 @@ final class TestProgramTest {
         assertThat(run("exercise", "--language", "en")).isZero();
         assertThat(run("exercise", "one-bill", "--hints", "1", "--language", "en")).isZero();
 
-        assertThat(out.toString()).contains("cook-every-order", "in the group billing", "Hint 1 of 3").doesNotContain("Hint 2");
+        assertThat(out.toString())
+                .contains("cook-every-order", "in the group billing", "Hint 1 of 3")
+                .doesNotContain("Hint 2");
     }
 
     @Test
@@ -68,11 +70,31 @@ final class TestProgramTest {
         Path record = folder.resolve("run.vitrine");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-        int code = run("test", "cook-every-order", "--language", "en", "--report", json.toString(), "--report", xml.toString(), "--record", record.toString(), "--", java, "--no-such-option");
+        int code =
+                run(
+                        "test",
+                        "cook-every-order",
+                        "--language",
+                        "en",
+                        "--report",
+                        json.toString(),
+                        "--report",
+                        xml.toString(),
+                        "--record",
+                        record.toString(),
+                        "--",
+                        java,
+                        "--no-such-option");
 
         assertThat(code).isEqualTo(ExitCodes.FAILED);
-        assertThat(out.toString()).contains("FAIL  Nothing goes wrong: Your program crashed with exit code 1.", "| Unrecognized option: --no-such-option", "passed 0 of 2 tests", "the recording of test 1");
-        assertThat(new ObjectMapper().readTree(json.toFile()).findValuesAsText("verdict")).containsExactly("crashed", "crashed");
+        assertThat(out.toString())
+                .contains(
+                        "FAIL  Nothing goes wrong: Your program crashed with exit code 1.",
+                        "| Unrecognized option: --no-such-option",
+                        "passed 0 of 2 tests",
+                        "the recording of test 1");
+        assertThat(new ObjectMapper().readTree(json.toFile()).findValuesAsText("verdict"))
+                .containsExactly("crashed", "crashed");
         assertThat(xml).content().contains("failures=\"2\"");
         try (Recording run = RecordingFile.open(record)) {
             assertThat(new RecordedRun(run).latest().snapshot().topic("meals")).isNotNull();

@@ -59,14 +59,20 @@ final class HopelessProgramsTest {
             };
 
     private ExerciseRun runOf(String... words) {
-        return new ExerciseRun(EXERCISE, new ProgramCommand(List.of(words), Path.of("")), config -> config, listener);
+        return new ExerciseRun(
+                EXERCISE,
+                new ProgramCommand(List.of(words), Path.of("")),
+                config -> config,
+                listener);
     }
 
     @Test
     void unknownCommandEndsAllTests() throws InterruptedException {
         List<TestResult> results = runOf("no-such-command").runAll();
 
-        assertThat(results).extracting(TestResult::verdict).containsExactly(Verdict.NOT_STARTED, Verdict.NOT_RUN);
+        assertThat(results)
+                .extracting(TestResult::verdict)
+                .containsExactly(Verdict.NOT_STARTED, Verdict.NOT_RUN);
         assertThat(results.getFirst().reason()).contains("no-such-command was not found");
     }
 
@@ -75,15 +81,19 @@ final class HopelessProgramsTest {
         TestResult result = runOf("sh", "-c", "read order; echo \"no $order\" >&2; exit 3").run(1);
 
         assertThat(result.reason()).isEqualTo("Your program crashed with exit code 3.");
-        assertThat(result.output()).endsWith(new ProgramEvent.Printed("no Ann"), new ProgramEvent.Ended(3));
+        assertThat(result.output())
+                .endsWith(new ProgramEvent.Printed("no Ann"), new ProgramEvent.Ended(3));
     }
 
     @Test
     void programMayEndOnlyAfterItsInput() throws InterruptedException {
         List<TestResult> results = runOf("true").runAll();
 
-        assertThat(results).extracting(TestResult::verdict).containsExactly(Verdict.WRONG, Verdict.ENDED_EARLY);
-        assertThat(results).allSatisfy(each -> assertThat(each.detail()).startsWith("It never connected"));
+        assertThat(results)
+                .extracting(TestResult::verdict)
+                .containsExactly(Verdict.WRONG, Verdict.ENDED_EARLY);
+        assertThat(results)
+                .allSatisfy(each -> assertThat(each.detail()).startsWith("It never connected"));
     }
 
     @Test
@@ -118,12 +128,17 @@ final class HopelessProgramsTest {
         ExerciseRun run = runOf("sh", "-c", script);
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             Future<List<TestResult>> results = thread.submit(run::runAll);
-            long pid = Long.parseLong(Objects.requireNonNull(printed.poll(WAIT_SECONDS_MAX, TimeUnit.SECONDS)));
+            long pid =
+                    Long.parseLong(
+                            Objects.requireNonNull(
+                                    printed.poll(WAIT_SECONDS_MAX, TimeUnit.SECONDS)));
             ProcessHandle child = ProcessHandle.of(pid).orElseThrow();
 
             run.cancel();
 
-            assertThatExceptionOfType(ExecutionException.class).isThrownBy(results::get).withCauseInstanceOf(InterruptedException.class);
+            assertThatExceptionOfType(ExecutionException.class)
+                    .isThrownBy(results::get)
+                    .withCauseInstanceOf(InterruptedException.class);
             // A process that has ended and is not collected yet has no command.
             assertThat(child.info().command()).isEmpty();
         }

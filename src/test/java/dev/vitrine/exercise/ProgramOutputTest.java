@@ -39,8 +39,14 @@ final class ProgramOutputTest {
         int lines = ProgramOutput.REPORTED_MAX + 10;
         read(IntStream.rangeClosed(1, lines).mapToObj(i -> i + "\n").collect(Collectors.joining()));
 
-        assertThat(heard).isEqualTo(IntStream.rangeClosed(1, ProgramOutput.REPORTED_MAX).mapToObj(Integer::toString).toList());
-        assertThat(output.kept()).hasSize(ProgramOutput.KEPT_MAX).endsWith(new ProgramEvent.Printed(Integer.toString(lines)));
+        assertThat(heard)
+                .isEqualTo(
+                        IntStream.rangeClosed(1, ProgramOutput.REPORTED_MAX)
+                                .mapToObj(Integer::toString)
+                                .toList());
+        assertThat(output.kept())
+                .hasSize(ProgramOutput.KEPT_MAX)
+                .endsWith(new ProgramEvent.Printed(Integer.toString(lines)));
         assertThat(output.isFlooded()).isFalse();
     }
 
@@ -51,6 +57,8 @@ final class ProgramOutputTest {
 
         output.read(new ByteArrayInputStream(bytes));
 
-        assertThat(heard).isNotEmpty().allSatisfy(line -> assertThat(line).doesNotContainPattern("[\\p{Cc}&&[^\\t]]"));
+        assertThat(heard)
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line).doesNotContainPattern("[\\p{Cc}&&[^\\t]]"));
     }
 }

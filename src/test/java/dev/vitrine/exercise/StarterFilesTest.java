@@ -22,11 +22,24 @@ final class StarterFilesTest {
     @Tag("slow")
     void startersInJavaCompileWithTheCopiedLibraryAndChangedFilesStay() throws IOException {
         Path mine = Files.writeString(folder.resolve("billing.py"), "mine");
-        List<String> javac = new ArrayList<>(List.of("-proc:none", "--release", "17", "-cp", folder.resolve("lib/kafka-clients.jar").toString()));
+        List<String> javac =
+                new ArrayList<>(
+                        List.of(
+                                "-proc:none",
+                                "--release",
+                                "17",
+                                "-cp",
+                                folder.resolve("lib/kafka-clients.jar").toString()));
         for (Path exercise : ExamplePrograms.EXERCISES.files()) {
-            assertThat(StarterFiles.of(exercise)).map(StarterFiles::commandFor).satisfiesExactlyInAnyOrder(
-                    command -> assertThat(command).startsWith("java "), command -> assertThat(command).startsWith("python"));
-            StarterFiles.copy(exercise, folder).stream().map(Path::toString).filter(file -> file.endsWith(".java")).forEach(javac::add);
+            assertThat(StarterFiles.of(exercise))
+                    .map(StarterFiles::commandFor)
+                    .satisfiesExactlyInAnyOrder(
+                            command -> assertThat(command).startsWith("java "),
+                            command -> assertThat(command).startsWith("python"));
+            StarterFiles.copy(exercise, folder).stream()
+                    .map(Path::toString)
+                    .filter(file -> file.endsWith(".java"))
+                    .forEach(javac::add);
         }
 
         ExamplePrograms.run("javac", javac);
@@ -37,7 +50,8 @@ final class StarterFilesTest {
 
     @Test
     void moduleOfALinkedJavaBecomesAJar() throws IOException {
-        Path module = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.logging");
+        Path module =
+                FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.logging");
 
         StarterFiles.copyLibrary(module, folder.resolve("logging.jar"));
 

@@ -19,7 +19,9 @@ final class ResultsTest {
 
     /// A record for each name, which is its key.
     private static List<Item> records(TopicPartition id, String... names) {
-        return IntStream.range(0, names.length).mapToObj(i -> new Item(names[i], "pizza", id, i)).toList();
+        return IntStream.range(0, names.length)
+                .mapToObj(i -> new Item(names[i], "pizza", id, i))
+                .toList();
     }
 
     private static List<Item> lines(String... lines) {
@@ -27,7 +29,8 @@ final class ResultsTest {
     }
 
     private static Results billed(String... names) {
-        return Results.compare(records(ORDERS, "Ann", "Ben", "Cem"), records(BILLS, names), names.length);
+        return Results.compare(
+                records(ORDERS, "Ann", "Ben", "Cem"), records(BILLS, names), names.length);
     }
 
     @Test
@@ -35,8 +38,14 @@ final class ResultsTest {
         Results results = billed("Ann", "Ann", "Cem");
 
         assertThat(results.findings())
-                .extracting(Finding::kind, Finding::name, each -> each.item().partition(), each -> each.item().offset())
-                .containsExactly(tuple(Results.Kind.DOUBLED, "Ann", BILLS, 1L), tuple(Results.Kind.MISSING, "Ben", ORDERS, 1L));
+                .extracting(
+                        Finding::kind,
+                        Finding::name,
+                        each -> each.item().partition(),
+                        each -> each.item().offset())
+                .containsExactly(
+                        tuple(Results.Kind.DOUBLED, "Ann", BILLS, 1L),
+                        tuple(Results.Kind.MISSING, "Ben", ORDERS, 1L));
     }
 
     @Test
@@ -44,41 +53,64 @@ final class ResultsTest {
         assertThat(billed("Ann", "Ben").isFinished()).isFalse();
         assertThat(billed("Cem").isFinished()).isTrue();
         assertThat(billed("Zoe").isFinished()).isTrue();
-        assertThat(billed("Zoe").of(Results.Kind.FOREIGN)).extracting(Finding::name).containsExactly("\"Zoe\" = \"pizza\"");
+        assertThat(billed("Zoe").of(Results.Kind.FOREIGN))
+                .extracting(Finding::name)
+                .containsExactly("\"Zoe\" = \"pizza\"");
     }
 
     @Test
     void lineMatchesWithAnyKeyAndWithItsLineBreak() {
-        Results results = Results.compare(
-                lines("Ann: soup", "Ben: soup"),
-                List.of(new Item("7", "Ann: soup\r\n", ORDERS, 0), new Item(null, "Ben: soup", ORDERS, 1)), 2);
+        Results results =
+                Results.compare(
+                        lines("Ann: soup", "Ben: soup"),
+                        List.of(
+                                new Item("7", "Ann: soup\r\n", ORDERS, 0),
+                                new Item(null, "Ben: soup", ORDERS, 1)),
+                        2);
 
-        assertThat(results.findings()).extracting(Finding::kind, Finding::name).containsExactly(tuple(Results.Kind.KEYLESS, "Ben"));
+        assertThat(results.findings())
+                .extracting(Finding::kind, Finding::name)
+                .containsExactly(tuple(Results.Kind.KEYLESS, "Ben"));
     }
 
     @Test
     void resultIsReorderedBehindALaterOneOrInAnotherPartition() {
-        Results results = Results.compare(
-                lines("Ann: soup", "Ben: soup", "Ann: cake", "Ben: cake"),
-                List.of(
-                        new Item("a", "Ann: cake", ORDERS, 0),
-                        new Item("b", "Ben: soup", ORDERS, 1),
-                        new Item("a", "Ann: soup", ORDERS, 2),
-                        new Item("b", "Ben: cake", new TopicPartition("orders", 1), 0)), 4);
+        Results results =
+                Results.compare(
+                        lines("Ann: soup", "Ben: soup", "Ann: cake", "Ben: cake"),
+                        List.of(
+                                new Item("a", "Ann: cake", ORDERS, 0),
+                                new Item("b", "Ben: soup", ORDERS, 1),
+                                new Item("a", "Ann: soup", ORDERS, 2),
+                                new Item("b", "Ben: cake", new TopicPartition("orders", 1), 0)),
+                        4);
 
-        assertThat(results.of(Results.Kind.REORDERED)).extracting(each -> each.item().value()).containsExactly("Ann: soup", "Ben: cake");
+        assertThat(results.of(Results.Kind.REORDERED))
+                .extracting(each -> each.item().value())
+                .containsExactly("Ann: soup", "Ben: cake");
     }
 
     @Test
     void eachResultIsCountedOnceWhateverRepeats() {
         Random random = new Random(31);
         for (int round = 0; round < 200; round++) {
-            String[] inputs = random.ints(1 + random.nextInt(8), 0, 4).mapToObj(Integer::toString).toArray(String[]::new);
-            String[] written = random.ints(random.nextInt(10), 0, 5).mapToObj(Integer::toString).toArray(String[]::new);
+            String[] inputs =
+                    random.ints(1 + random.nextInt(8), 0, 4)
+                            .mapToObj(Integer::toString)
+                            .toArray(String[]::new);
+            String[] written =
+                    random.ints(random.nextInt(10), 0, 5)
+                            .mapToObj(Integer::toString)
+                            .toArray(String[]::new);
 
-            Results results = Results.compare(records(ORDERS, inputs), records(BILLS, written), written.length);
+            Results results =
+                    Results.compare(
+                            records(ORDERS, inputs), records(BILLS, written), written.length);
 
-            assertThat(written.length - results.of(Results.Kind.DOUBLED).size() - results.of(Results.Kind.FOREIGN).size())
+            assertThat(
+                            written.length
+                                    - results.of(Results.Kind.DOUBLED).size()
+                                    - results.of(Results.Kind.FOREIGN).size())
                     .isEqualTo(inputs.length - results.of(Results.Kind.MISSING).size());
             assertThat(results.of(Results.Kind.REORDERED)).isEmpty();
         }

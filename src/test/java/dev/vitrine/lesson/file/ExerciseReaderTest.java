@@ -15,7 +15,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 final class ExerciseReaderTest {
-    private static final LessonLibrary EXERCISES = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH).exercises();
+    private static final LessonLibrary EXERCISES =
+            new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH).exercises();
 
     private static final String EXERCISE =
             """
@@ -37,11 +38,13 @@ final class ExerciseReaderTest {
 
     @Test
     void shippedExercisesAreWrittenAndReadUnchanged() {
-        assertThat(EXERCISES.ids()).containsExactly("send-orders", "cook-every-order", "one-bill", "keep-order");
+        assertThat(EXERCISES.ids())
+                .containsExactly("send-orders", "cook-every-order", "one-bill", "keep-order");
         for (Path file : EXERCISES.files()) {
             Lesson exercise = EXERCISES.read(file);
 
-            assertThat(LessonReader.read(exercise.id() + ".json", LessonWriter.write(exercise))).isEqualTo(exercise);
+            assertThat(LessonReader.read(exercise.id() + ".json", LessonWriter.write(exercise)))
+                    .isEqualTo(exercise);
         }
     }
 
@@ -49,7 +52,8 @@ final class ExerciseReaderTest {
     void exerciseIsTranslated() {
         Lesson german = EXERCISES.in("de").read(EXERCISES.find("one-bill").orElseThrow());
 
-        assertThat(Objects.requireNonNull(german.exercise()).task().getFirst()).startsWith("Schreibe ein Programm");
+        assertThat(Objects.requireNonNull(german.exercise()).task().getFirst())
+                .startsWith("Schreibe ein Programm");
         assertThat(german.chapters().getFirst().title()).isEqualTo("Nichts geht schief");
     }
 
@@ -78,7 +82,11 @@ final class ExerciseReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"act\": [{ \"program\": \"start\" }]", "\"wait\": [{ \"until\": \"running()\" }]"})
+    @ValueSource(
+            strings = {
+                "\"act\": [{ \"program\": \"start\" }]",
+                "\"wait\": [{ \"until\": \"running()\" }]"
+            })
     void otherLessonsHaveNoProgram(String step) {
         assertThatExceptionOfType(LessonFileException.class)
                 .isThrownBy(() -> LessonReader.read("x.json", LESSON.replace("STEP", step)))
@@ -87,7 +95,9 @@ final class ExerciseReaderTest {
 
     @Test
     void lessonMayGiveAValueTheNameOfAFunctionOfExercises() {
-        String step = "\"let\": { \"written\": \"logEnd(orders-0)\" }, \"wait\": [{ \"until\": \"written == 0\" }]";
+        String step =
+                "\"let\": { \"written\": \"logEnd(orders-0)\" }, \"wait\": [{ \"until\": \"written"
+                        + " == 0\" }]";
 
         assertThat(LessonReader.read("x.json", LESSON.replace("STEP", step)).steps()).isOne();
     }
