@@ -65,9 +65,10 @@ final class ConsoleJourneyTest {
         assertThat(Fx.on(() -> ((Label) open.node("#value-meaning")).getText()))
                 .startsWith("The in-sync replicas of orders-0.");
 
-        open.robot.doubleClickOn().push(KeyCode.SHORTCUT, KeyCode.C);
+        open.robot.drag().dropTo(Fx.on(() -> placeOf("Leader: ")));
+        open.robot.push(KeyCode.SHORTCUT, KeyCode.C);
         assertThat(Fx.on(() -> Clipboard.getSystemClipboard().getString()))
-                .startsWith("    Topic: orders   Partition: 0");
+                .matches("er: \\d +Replicas: \\S+ +Isr?");
         open.robot.type(KeyCode.UP);
         assertThat(Fx.on(() -> input().getText()))
                 .isEqualTo("kafka-topics --describe --topic orders");

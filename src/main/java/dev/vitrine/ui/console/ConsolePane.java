@@ -159,7 +159,10 @@ public final class ConsolePane extends VBox implements AutoCloseable {
                                 "This console runs Kafka's own tools on this cluster. Try"
                                     + " kafka-topics --describe, and point at a value to see it on"
                                     + " the stage.")),
-                ConsoleLine.note(say("The tools: %s.", Tool.words())));
+                ConsoleLine.note(
+                        say(
+                                "Examples has a command for each tool. The keys up and down show"
+                                        + " earlier commands.")));
     }
 
     private void clear() {
@@ -222,7 +225,10 @@ public final class ConsolePane extends VBox implements AutoCloseable {
             }
         } else if (now != null) {
             print(ConsoleLine.note(say("%s still runs. Stop it first.", now.tool.script())));
-        } else if (line.strip().equals("clear") || line.strip().equals("help")) {
+        } else if (line.strip().equals("help")) {
+            field.clear();
+            print(ConsoleLine.note(say("The tools: %s.", Tool.words())));
+        } else if (line.strip().equals("clear")) {
             field.clear();
             clear();
         } else if (!line.isBlank()) {

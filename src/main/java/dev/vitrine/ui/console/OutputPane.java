@@ -90,7 +90,7 @@ final class OutputPane extends ScrollPane {
         column.setOnMouseExited(event -> point(null));
         column.setOnMousePressed(this::press);
         column.setOnMouseDragged(event -> {
-            if (event.isPrimaryButtonDown()) {
+            if (!event.isSecondaryButtonDown()) {
                 select(anchor, placeAt(event));
             }
         });

@@ -95,7 +95,13 @@ public final class StageLight {
             return found;
         }
         return switch (thing) {
-            case Subject.OfReplica replica -> of(new Subject.OfNode(replica.node()), all);
+            case Subject.OfReplica(String topic, int partition, int node) -> {
+                List<DrawnElement> broker = of(new Subject.OfNode(node), all);
+                // The picture by topics has no brokers.
+                yield broker.isEmpty()
+                        ? of(new Subject.OfPartition(topic, partition), all)
+                        : broker;
+            }
             case Subject.OfMember member -> of(new Subject.OfGroup(member.group()), all);
             default -> found;
         };

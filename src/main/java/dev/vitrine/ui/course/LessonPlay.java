@@ -484,7 +484,7 @@ public final class LessonPlay implements Audience {
                                 .map(lessonModel.glossaryProperty().get()::name)
                                 .toList();
                 lessonModel.endingProperty().set(predictions.ending(terms, variations));
-                lessonModel.enterStep(ending(outcome), List.of());
+                lessonModel.enterStep(Predictions.lastWords(outcome), List.of());
                 if (last != null) {
                     lessonModel.trial().offer(last);
                 }
@@ -492,18 +492,5 @@ public final class LessonPlay implements Audience {
                 lessonModel.fail(say("The lesson stopped: %s.", outcome.broken()));
             }
         });
-    }
-
-    private String ending(Outcome outcome) {
-        int facts = outcome.facts().size();
-        int wrong = outcome.wrong().size();
-        if (wrong > 0) {
-            return say("End of the lesson. %d of %d facts did not hold.", wrong, facts);
-        }
-        return facts == 1
-                ? say("End of the lesson. The fact held. You can keep using the cluster.")
-                : say(
-                        "End of the lesson. All %d facts held. You can keep using the cluster.",
-                        facts);
     }
 }

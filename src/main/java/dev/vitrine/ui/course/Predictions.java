@@ -3,6 +3,7 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.model.Ending;
@@ -31,6 +32,20 @@ final class Predictions {
                         .toList();
         return new Ending(
                 results.size() - missed.size(), results.size(), missed, terms, variations);
+    }
+
+    /// What the last page says about the facts.
+    static String lastWords(Outcome outcome) {
+        int facts = outcome.facts().size();
+        int wrong = outcome.wrong().size();
+        if (wrong > 0) {
+            return say("End of the lesson. %d of %d facts did not hold.", wrong, facts);
+        }
+        return facts == 1
+                ? say("End of the lesson. The fact held. You can keep using the cluster.")
+                : say(
+                        "End of the lesson. All %d facts held. You can keep using the cluster.",
+                        facts);
     }
 
     /// A given answer as the teacher's file has it.

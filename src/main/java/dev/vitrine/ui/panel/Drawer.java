@@ -56,7 +56,10 @@ public final class Drawer extends BorderPane {
     private static final double TAB_GAP = 4;
 
     /// A narrower drawer moves its tabs closer together, so that the tools fit beside them.
-    private static final double CLOSE_BELOW = 1_400;
+    private static final double CLOSE_BELOW = 1_450;
+
+    /// Up to this width, close tabs have no gaps.
+    private static final double GAPS_ABOVE = 1_250;
 
     /// An even narrower one also has smaller letters on them.
     private static final double SMALL_BELOW = 720;
@@ -118,9 +121,10 @@ public final class Drawer extends BorderPane {
                     head.fit();
                 });
         head.widthProperty()
-                .map(width -> width.doubleValue() < CLOSE_BELOW)
-                .subscribe(close -> {
-                    tabRow.setSpacing(close ? 0 : TAB_GAP);
+                .subscribe(width -> {
+                    boolean close = width.doubleValue() < CLOSE_BELOW;
+                    double spare = Math.max(0, width.doubleValue() - GAPS_ABOVE);
+                    tabRow.setSpacing(close ? Math.floor(spare / tabs.size()) : TAB_GAP);
                     tabRow.pseudoClassStateChanged(CLOSE, close);
                     head.fit();
                 });
