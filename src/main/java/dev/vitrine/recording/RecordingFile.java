@@ -88,7 +88,7 @@ public final class RecordingFile {
                 save(recording, title, file);
                 return open(file);
             } finally {
-                Files.deleteIfExists(file);
+                RetriedFiles.delete(file);
             }
         } catch (IOException e) {
             throw new RecordingException("the recording cannot be copied: " + e.getMessage(), e);

@@ -233,7 +233,7 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
             actions.onTested((int) now.results().stream().filter(TestResult::passed).count());
         }
         now.failure().ifPresent(failure -> trouble = explain(failure));
-        if (!now.isRunning() && moment().isEmpty()) {
+        if (!now.isRunning() && (now.failure().isPresent() || moment().isEmpty())) {
             task.setSelected(true);
         }
         arrange();

@@ -5,6 +5,7 @@ import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.exercise.TestResult;
+import dev.vitrine.exercise.Verdict;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.expression.Results.Finding;
 import dev.vitrine.lesson.expression.Results.Kind;
@@ -56,10 +57,11 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
         return marks;
     }
 
+    /// A program that has crashed or never connected has not skipped anything.
     private List<Finding> wrong() {
         return KINDS.stream()
                 .map(result::findings)
-                .filter(findings -> !findings.isEmpty() && !result.passed())
+                .filter(findings -> !findings.isEmpty() && result.verdict() == Verdict.WRONG)
                 .findFirst()
                 .orElse(List.of());
     }

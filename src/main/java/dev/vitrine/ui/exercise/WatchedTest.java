@@ -214,7 +214,11 @@ final class WatchedTest implements AutoCloseable {
     private void showFindings() {
         Findings.OwnProgram own =
                 new Findings.OwnProgram(
-                        say("Your program"), command.text(), trouble(), !(isLive && isDown));
+                        say("Your program"),
+                        command.text(),
+                        exercise.group(),
+                        trouble(),
+                        !(isLive && isDown));
         view.flow()
                 .setFindings(
                         new Findings(

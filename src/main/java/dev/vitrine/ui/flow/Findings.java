@@ -15,8 +15,10 @@ public record Findings(@Nullable OwnProgram own, List<Mark> marks) {
 
     /// The student's program. It has a card before it connects, too.
     ///
+    /// @param group the one that the task names; empty for none
     /// @param trouble what happened to it, such as a kill; empty for nothing
-    public record OwnProgram(String title, String command, String trouble, boolean isRunning) {}
+    public record OwnProgram(
+            String title, String command, String group, String trouble, boolean isRunning) {}
 
     /// Words below a log.
     public sealed interface Mark {

@@ -41,7 +41,7 @@ public final class FlowLayout implements DrawingSource {
     /// The widths of the programs and of the arrows, as shares of the drawing and in pixels.
     private static final double PROGRAM_SHARE = 0.16;
 
-    private static final double PROGRAM_MIN = 104;
+    private static final double PROGRAM_MIN = 124;
     private static final double PROGRAM_MAX = 230;
     private static final double WRITER_SHARE = 0.85;
     private static final double ARROW_SHARE = 0.055;
@@ -54,7 +54,8 @@ public final class FlowLayout implements DrawingSource {
     private Predicate<DrawnElement> onPress = element -> false;
     private boolean isWaiting;
 
-    /// @param foot the height at the bottom that stays free, for controls that lie over the drawing
+    /// @param foot the height at the bottom left that stays free, for controls that lie over the
+    ///   drawing
     public FlowLayout(double foot) {
         this.foot = foot;
     }
@@ -167,18 +168,21 @@ public final class FlowLayout implements DrawingSource {
         }
         double bottom = y - density.gap();
         double high = Math.max(height, bottom - MARGIN);
+        // The controls are at the left, so the right column may reach further down.
+        double beside = Math.max(0, foot - MARGIN);
         List<SideColumn> sides =
                 List.of(
                         new SideColumn(sheet, writers, new Box(MARGIN, MARGIN, left, high), places),
                         new SideColumn(
                                 sheet,
                                 readers,
-                                new Box(width - MARGIN - right, MARGIN, right, high),
+                                new Box(width - MARGIN - right, MARGIN, right, high + beside),
                                 places));
         sides.getFirst().draw();
         places.forEach((card, box) -> card.draw(box, density));
         sides.getLast().draw();
-        return sides.stream().mapToDouble(SideColumn::bottom).reduce(bottom, Math::max);
+        return Math.max(
+                bottom, Math.max(sides.getFirst().bottom(), sides.getLast().bottom() - beside));
     }
 
     /// The student's program stays at the right until it is clear that it only writes.

@@ -27,7 +27,6 @@ import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.stage.ClientColours;
-import dev.vitrine.ui.stage.LogScroll;
 import dev.vitrine.ui.stage.StageLogElements;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
@@ -48,6 +47,7 @@ final class PartitionRow {
     /// The groups whose offsets a row shows. Running groups come first.
     private static final int GROUPS_MAX = 3;
 
+    private static final int PAGES = 6;
     private static final double OFFSETS = 16;
     private static final double BELOW = 5;
     private static final double AFTER_END = 8;
@@ -140,10 +140,9 @@ final class PartitionRow {
         if (count() <= columns) {
             return 0;
         }
-        long newest =
-                Math.min(
-                        new LogScroll(partition, columns).first(sheet.input().nowMs()),
-                        count() - columns / 2 - 1);
+        // Cells move several places at once, so that a record stays where it is for a while.
+        long page = Math.max(1, columns / PAGES);
+        long newest = Math.ceilDiv(count() - columns, page) * page;
         return marks.stream()
                 .flatMapToLong(PartitionRow::offsets)
                 .map(offset -> Math.max(0, offset - columns / 4))

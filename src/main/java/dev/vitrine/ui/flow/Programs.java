@@ -62,13 +62,13 @@ final class Programs {
         for (Family family : families) {
             all.add(program(family.clients, group(family.clients)));
         }
+        if (own != null && all.stream().noneMatch(each -> each.kind() == Program.Kind.OWN)) {
+            all.add(program(Program.Kind.OWN, List.of(), own.group()));
+        }
         for (GroupView group : snapshot.groups()) {
-            if (snapshot.topicUses().stream().noneMatch(use -> use.group().equals(group.name()))) {
+            if (all.stream().noneMatch(each -> each.group().equals(group.name()))) {
                 all.add(program(List.of(), group.name()));
             }
-        }
-        if (own != null && all.stream().noneMatch(each -> each.kind() == Program.Kind.OWN)) {
-            all.add(program(Program.Kind.OWN, List.of(), ""));
         }
         List<Program> shown = new ArrayList<>();
         for (Program program : all) {
@@ -145,7 +145,7 @@ final class Programs {
 
     private Program program(List<TopicUse> clients, String group) {
         if (own != null && clients.stream().anyMatch(use -> !use.inApp())) {
-            return program(Program.Kind.OWN, clients, group);
+            return program(Program.Kind.OWN, clients, group.isEmpty() ? own.group() : group);
         }
         Optional<String> instance =
                 clients.stream()
@@ -187,7 +187,7 @@ final class Programs {
                 List.copyOf(clients),
                 existing(writes),
                 existing(reads),
-                student != null ? student.isRunning() : isHere);
+                student != null ? (student.isRunning() && !clients.isEmpty()) : isHere);
     }
 
     /// What a client reads now, or else what it has read.

@@ -35,7 +35,10 @@ record CellNames(
         List<RecordRow> records = new ArrayList<>();
         for (Cell cell : cells) {
             RecordRow record = cell.record();
-            if (record != null && record.isFromOutside() && !cell.isTombstone()) {
+            if (record != null
+                    && record.isFromOutside()
+                    && !cell.isTombstone()
+                    && !RecordText.isCopy(record)) {
                 records.add(record);
             }
         }

@@ -27,6 +27,10 @@ public final class RecordText {
                     "\"[^\"]*+\"\\s*+:|\\\\[nrt]|"
                             + "((?:[^\\s…:,;=\"{}\\[\\]\\\\]++|(?<=\\d)[:,](?=\\d))++)");
 
+    /// The id with which a producer of the app begins a value. A program that copies the value
+    /// keeps it.
+    private static final Pattern COPIED_ID = Pattern.compile("^[\\w.-]++#\\d++ ");
+
     /// The characters of a key or a value in a tip. A click shows the rest.
     private static final int TIP_CHARS_MAX = 80;
 
@@ -139,12 +143,19 @@ public final class RecordText {
                 && content.equals(FILLING.matcher(content(other)).replaceFirst(""));
     }
 
+    /// Whether a program has copied the key and the value of one of the app's records. Its cell
+    /// looks like that of the original.
+    static boolean isCopy(RecordRow row) {
+        return row.isFromOutside() && hasKey(row) && COPIED_ID.matcher(row.value()).find();
+    }
+
     /// What a large cell shows below the key; empty for nothing.
     public static String belowKey(RecordRow row) {
         if (row.control() != null || !hasKey(row)) {
             return "";
         }
         String content = withoutType(content(row));
+        content = isCopy(row) ? COPIED_ID.matcher(content).replaceFirst("") : content;
         return isTombstone(row) ? say("no value") : FILLING.matcher(content).replaceFirst("");
     }
 

@@ -8,7 +8,7 @@ import dev.vitrine.ui.log.Truncation;
 /// column is one offset, except in a log that ends before them.
 ///
 /// @param columns how many there is room for
-public record LogScroll(PartitionView partition, int columns) {
+record LogScroll(PartitionView partition, int columns) {
     /// From this rate on the logs scroll record by record. Below it they scroll by pages, so that a
     /// record stays in place for a while.
     private static final int GLIDE_PER_SECOND = 25;
@@ -19,7 +19,7 @@ public record LogScroll(PartitionView partition, int columns) {
     private static final int RECORDS_MIN = 4;
 
     /// The offset of the first column.
-    public long first(long nowMs) {
+    long first(long nowMs) {
         long start = start(partition);
         long reachMax = end(partition) + Math.max(0, columns - RECORDS_MIN);
         long beyond = Math.min(Truncation.reach(partition, nowMs), reachMax) - start - columns;

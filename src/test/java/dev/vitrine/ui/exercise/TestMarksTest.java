@@ -50,6 +50,7 @@ class TestMarksTest {
         Finding skipped = new Finding(Kind.MISSING, "Ann", new Item("Ann", "soup", ORDERS, 0));
 
         assertThat(marks(Verdict.PASSED, List.of(), TWICE).at(MOMENT_MS, id -> 13)).isEmpty();
+        assertThat(marks(Verdict.CRASHED, List.of(), skipped).at(MOMENT_MS, id -> 13)).isEmpty();
         assertThat(marks(Verdict.WRONG, List.of(), TWICE, skipped).at(MOMENT_MS, id -> 13))
                 .containsExactly(new Records(ORDERS, List.of(0L), "skipped: Ann"));
     }

@@ -225,7 +225,8 @@ class TopicsAndProgramsTest {
         writes("producer-1", "bills");
         flow.setFindings(
                 new Findings(
-                        new Findings.OwnProgram("Your program", "python billing.py", "", true),
+                        new Findings.OwnProgram(
+                                "Your program", "python billing.py", "billing", "", true),
                         List.of(
                                 new Findings.Records(
                                         new TopicPartition("bills", 0),
@@ -238,6 +239,21 @@ class TopicsAndProgramsTest {
         Box cell = element(drawing, "cell-bills-0@1-6").bounds();
         assertThat(element(drawing, "wrong-bills-0-0").bounds().x())
                 .isBetween(cell.x(), cell.right());
+    }
+
+    @Test
+    void groupOfAnExerciseIsThatOfItsProgramBeforeItConnects() {
+        topic("orders", 1, 3);
+        script.group(1, "billing", "classic", "Empty", 0, "", List.of());
+        script.commit("billing", new TopicPartition("orders", 0), 0);
+        assertThat(cards(draw(), "program")).containsExactly("billing");
+
+        flow.setFindings(
+                new Findings(
+                        new Findings.OwnProgram("Your program", "", "billing", "", true),
+                        List.of()));
+
+        assertThat(cards(draw(), "program")).containsExactly("Your program");
     }
 
     /// Random programs between random topics have cycles, too.

@@ -52,6 +52,12 @@ final class CellNamesTest {
     }
 
     @Test
+    void copyOfARecordOfTheAppHasItsKeyAndNotItsId() {
+        assertThat(names(7, "Ann|shop#1 soup", "Ben|shop#2 soup", "Ben|shop#2 soup"))
+                .containsExactly("Ann", "Ben", "Ben");
+    }
+
+    @Test
     void jsonShowsTheValuesThatDiffer() {
         assertThat(
                         names(
