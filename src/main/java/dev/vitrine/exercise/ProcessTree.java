@@ -18,8 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 /// A process and all that it starts. Any thread may call.
 ///
 /// The system forgets who started a process when its parent ends. So the tree remembers the
-/// descendants that it has seen. On Linux it also finds the others, by a variable that they
-/// inherit.
+/// descendants that it has seen. On Linux it finds them instead by a variable that they inherit.
 final class ProcessTree {
     private static final String VARIABLE = "VITRINE_TEST_PROCESS";
 
@@ -43,8 +42,15 @@ final class ProcessTree {
         return process;
     }
 
+    /// For calls while the process runs, on systems that cannot find its orphans later.
+    void follow() {
+        if (OperatingSystem.current() != OperatingSystem.LINUX) {
+            look();
+        }
+    }
+
     /// Remembers the present descendants, and forgets those that have ended.
-    synchronized void look() {
+    private synchronized void look() {
         known.removeIf(each -> !each.isAlive());
         Set<ProcessHandle> found = new LinkedHashSet<>();
         for (ProcessHandle each : known) {

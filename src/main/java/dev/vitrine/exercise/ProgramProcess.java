@@ -84,7 +84,7 @@ final class ProgramProcess implements AutoCloseable {
     private void watch(Process process, Thread reader) {
         try {
             while (!process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS)) {
-                tree.look();
+                tree.follow();
             }
             reader.join(OUTPUT_MAX);
             if (!isKilled) {

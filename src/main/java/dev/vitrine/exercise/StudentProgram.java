@@ -217,12 +217,12 @@ final class StudentProgram implements TestedProgram, AutoCloseable {
 
     @Override
     public Optional<String> trouble() {
-        logs.watch(player.now(), exercise.writes());
         return failure().map(Failure::reason);
     }
 
     @Override
     public ProgramFacts facts(Snapshot now) {
+        logs.watch(now, exercise.writes());
         return new ProgramFacts() {
             private final Map<String, Optional<Results>> byTopic = new HashMap<>();
 

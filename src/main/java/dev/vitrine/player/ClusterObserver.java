@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
@@ -40,6 +41,10 @@ final class ClusterObserver implements AutoCloseable {
 
     /// How often a condition is checked when there are no events.
     private static final long POLL_MS = 20;
+
+    /// How often the test of a program checks a condition. It mostly waits in real time, and a
+    /// check after each event would cost much processor time.
+    private static final long PROGRAM_POLL_MS = 50;
 
     /// The pause between two audits of the logs while waiting for a condition.
     private static final long AUDIT_PAUSE_MS = 100;
@@ -188,7 +193,11 @@ final class ClusterObserver implements AutoCloseable {
                 deliverOne(now.traffic());
             }
             preview.show(this::factsWithoutLogs);
-            awaitMore(pauseMs(condition));
+            if (program == null || delivers) {
+                awaitMore(pauseMs(condition));
+            } else {
+                TimeUnit.MILLISECONDS.sleep(PROGRAM_POLL_MS);
+            }
         }
     }
 
