@@ -35,6 +35,13 @@
     <tests.ran>Checked the source with Error Prone, NullAway and the formatter. Ran the short tests: unit tests, every lesson once, real clients, some journeys in the window, the golden pictures and some seeds. For the slow tests too, run: mvn -q verify -Pall</tests.ran>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
     <lint.directory>${project.build.directory}/lint</lint.directory>
+    <lint.early.skip>false</lint.early.skip>
+    <lint.source.flags>
+      -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF
+      -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.vitrine
+      -XepOpt:NullAway:JSpecifyMode=false
+      -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand
+    </lint.source.flags>
     <!-- What mvn -q compiles. -->
     <window.directory>${project.build.directory}/window</window.directory>
     <window.greeting>Building Vitrine, then its window opens. The first time, downloading and compiling take a few minutes. Later starts take seconds.${line.separator}</window.greeting>
@@ -645,6 +652,28 @@
             </configuration>
           </execution>
           <execution>
+            <!-- It begins beside the tests, which leave a core idle at times. The next execution waits for it. -->
+            <id>lint-source-early</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${lint.early.skip}</skip>
+              <async>true</async>
+              <outputFile>${lint.directory}/early.txt</outputFile>
+              <executable>java</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>@src/build/lint.options</argument>
+                <argument>--class-path=${lint.directory}/*</argument>
+                <argument>src/build/Lint.java</argument>
+                <argument>src/main/java</argument>
+                <argument>${lint.directory}/lint-source</argument>
+                <classpath/>
+                <argument>${lint.source.flags}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>lint-source</id>
             <phase>integration-test</phase>
             <goals><goal>exec</goal></goals>
@@ -658,12 +687,7 @@
                 <argument>src/main/java</argument>
                 <argument>${lint.directory}/lint-source</argument>
                 <classpath/>
-                <argument>
-                  -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF
-                  -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.vitrine
-                  -XepOpt:NullAway:JSpecifyMode=false
-                  -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand
-                </argument>
+                <argument>${lint.source.flags}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -834,7 +858,17 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <lint.early.skip>true</lint.early.skip>
         <tests.ran>Ran the tests that -Dtest names.</tests.ran>
+      </properties>
+    </profile>
+    <profile>
+      <id>no-tests</id>
+      <activation>
+        <property><name>skipTests</name></property>
+      </activation>
+      <properties>
+        <lint.early.skip>true</lint.early.skip>
       </properties>
     </profile>
     <profile>
