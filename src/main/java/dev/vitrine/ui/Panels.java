@@ -70,11 +70,13 @@ final class Panels {
     private boolean isTemporary;
 
     /// @param hasLesson whether a lesson is played
+    /// @param isWelcome whether that lesson is the first screen
     Panels(
             WindowPreferences preferences,
             Appearance appearance,
             RunView view,
             ObservableBooleanValue hasLesson,
+            ObservableBooleanValue isWelcome,
             Region lesson,
             InspectorPanel inspector,
             RecordBrowser records,
@@ -98,7 +100,7 @@ final class Panels {
                             view.stage().redraw();
                         });
         view.layout().choose(preferences.level());
-        connectPicture(view);
+        connectPicture(view, Bindings.and(hasLesson, Bindings.not(isWelcome)));
         folds.put(
                 Side.LEFT,
                 new CollapsiblePane(
@@ -114,12 +116,12 @@ final class Panels {
         appearance.onChange(this::applyStyle);
     }
 
-    /// A lesson speaks of brokers, so only free play has the other picture.
-    private void connectPicture(RunView view) {
+    /// A lesson speaks of brokers, so only free play and the first screen have the other picture.
+    private void connectPicture(RunView view, ObservableBooleanValue teaches) {
         picture.topicsProperty().set(preferences.showsTopics());
         picture.topicsProperty().subscribe((was, now) -> preferences.showTopics(now));
-        picture.visibleProperty().bind(Bindings.not(hasLesson));
-        zoom.visibleProperty().bind(picture.topicsProperty().not().or(hasLesson));
+        picture.visibleProperty().bind(Bindings.not(teaches));
+        zoom.visibleProperty().bind(picture.topicsProperty().not().or(teaches));
         zoom.visibleProperty().subscribe(showsBrokers -> view.showTopics(!showsBrokers));
     }
 

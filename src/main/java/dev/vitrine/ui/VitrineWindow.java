@@ -223,6 +223,7 @@ public final class VitrineWindow implements AutoCloseable {
                         appearance,
                         view,
                         lesson.phaseProperty().isNotEqualTo(Phase.IDLE),
+                        lesson.welcomeProperty().isNotNull(),
                         sidebar,
                         inspector,
                         records,

@@ -152,6 +152,7 @@ final class WelcomeJourneyTest {
             Await.until("one control pulses", () -> control(open).isPresent());
             open.robot.clickOn("#explore");
             Await.until("all panels", () -> open.window().stage().isVisible());
+            assertThat(Fx.on(() -> open.node("#picture-topics").getParent().isVisible())).isTrue();
             Session session = open.session();
             session.create(new Forms.Topic("mine", 1, 1, 1));
 
