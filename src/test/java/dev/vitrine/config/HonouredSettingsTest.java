@@ -23,7 +23,7 @@ class HonouredSettingsTest {
 
     /// These classes only check settings or pass them on.
     private static final List<String> CHECK_ONLY =
-            List.of("NodeConfig", "ClusterConfig", "Cluster");
+            List.of("NodeConfig", "ClusterConfig", "Cluster", "ServerProperties");
 
     @Test
     void exactlyTheUsedSettingsAreMarkedAsHonoured() throws Exception {

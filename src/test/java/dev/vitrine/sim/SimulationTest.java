@@ -91,8 +91,9 @@ final class SimulationTest {
 
     @Test
     void theSameSeedMakesTheSameRun() {
-        assertThat(Simulation.run(7)).isEqualTo(Simulation.run(7));
-        assertThat(Simulation.run(8).hash()).isNotEqualTo(Simulation.run(7).hash());
+        Simulation.Result first = Simulation.run(7);
+        assertThat(Simulation.run(7)).isEqualTo(first);
+        assertThat(Simulation.run(8).hash()).isNotEqualTo(first.hash());
     }
 
     /// Each of these seeds once ended with a violation that the first two hundred do not show.

@@ -91,7 +91,7 @@ final class LedgerJourneyTest {
             open.session().cluster().restart(old);
             Await.until("ghosts, still marked", () -> ghosts(old) == 5 && frames(lens()) == 5);
 
-            open.robot.clickOn("#stage");
+            open.clickBroker(old);
             open.robot.type(KeyCode.ESCAPE);
             Await.until("no marks", () -> frames(lens()) == 0);
         }
