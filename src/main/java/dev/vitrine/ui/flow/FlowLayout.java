@@ -32,7 +32,7 @@ public final class FlowLayout implements DrawingSource {
 
     private static final int PROGRAMS_MAX = 40;
 
-    /// The stage keeps the records of so many partitions. With more, cells have no names.
+    /// The most partitions whose records the stage keeps. With more, cells have no names.
     private static final int NAMED_ROWS_MAX = 32;
 
     private static final double MARGIN = 14;
