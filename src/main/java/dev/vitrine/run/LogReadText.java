@@ -83,8 +83,8 @@ public final class LogReadText {
         return isFromOutside ? line(key, OUTSIDE_CHARS_MAX, NONE) : text(key, KEY_CHARS_MAX, NONE);
     }
 
-    /// One line, which is another one for other bytes. A text that is cut ends with a checksum. One
-    /// that would be mistaken for another has quotes.
+    /// The payload as one line. Different payloads get different lines: a shortened text ends with a
+    /// checksum, and an ambiguous text has quotes.
     ///
     /// @param none the text for null
     public static String line(@Nullable Payload payload, int charsMax, String none) {

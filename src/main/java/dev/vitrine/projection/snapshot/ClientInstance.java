@@ -123,7 +123,7 @@ final class ClientInstance implements Copyable {
 
     // ---- whose connection it is -----------------------------------------------------------------
 
-    /// Whether nothing shows that a connection with its client id is another client's.
+    /// Whether a connection with the same client id can belong to this client.
     boolean mayOwn(ClientConnection connection) {
         return isNamedBy(connection)
                 || !(differ(software, connection.software)

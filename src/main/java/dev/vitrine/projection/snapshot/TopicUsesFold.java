@@ -64,7 +64,7 @@ public final class TopicUsesFold implements Copyable {
         List<String> writes = before == null ? List.of() : before.writes();
         List<String> reads = before == null ? List.of() : before.reads();
         if (namesGroup) {
-            // In another group it is another run of the program.
+            // A new group means that the program was restarted: forget its old topics.
             reads = group.isEmpty() || group.equals(event.group()) ? reads : List.of();
             group = event.group();
         } else if (api == RequestApi.PRODUCE) {

@@ -1,5 +1,5 @@
-/// The picture by topics and programs: who writes what, and who reads it. It has no brokers, and it
-/// uses no JavaFX.
+/// Draws the topics, and the programs that write and read them. The picture has no brokers. This
+/// package uses no JavaFX.
 ///
 /// Start with [FlowLayout], which draws a snapshot. Then read
 ///
