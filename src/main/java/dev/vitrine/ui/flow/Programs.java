@@ -66,7 +66,8 @@ final class Programs {
             all.add(program(Program.Kind.OWN, List.of(), own.group()));
         }
         for (GroupView group : snapshot.groups()) {
-            if (all.stream().noneMatch(each -> each.group().equals(group.name()))) {
+            if (!group.name().isEmpty()
+                    && all.stream().noneMatch(each -> each.group().equals(group.name()))) {
                 all.add(program(List.of(), group.name()));
             }
         }

@@ -92,6 +92,15 @@ class TopicsAndProgramsTest {
         return draw(1_334, 630);
     }
 
+    @Test
+    void groupWithAnEmptyIdIsNoProgram() {
+        topic("orders", 1, 3);
+        script.group(1, "", "classic", "Empty", 0, "", List.of());
+        script.commit("", new TopicPartition("orders", 0), 2);
+
+        assertThat(cards(draw(), "program")).isEmpty();
+    }
+
     /// The texts of the cards of one kind, from left to right and from the top down.
     private static List<String> cards(Drawing drawing, String kind) {
         return drawing.elements().stream()
