@@ -429,9 +429,25 @@ public enum Function {
         };
     }
 
-    /// Whether only the tests of an exercise can use it. These are the last of the list.
+    /// Whether only the tests of an exercise can use it.
     public boolean needsProgram() {
-        return compareTo(RUNNING) >= 0;
+        return switch (this) {
+            case RUNNING,
+                    ENDED,
+                    RESULTS,
+                    WRITTEN,
+                    FINISHED,
+                    MISSING,
+                    DOUBLED,
+                    REORDERED,
+                    KEYLESS,
+                    FOREIGN,
+                    WHO,
+                    TRANSACTIONAL_IDS,
+                    WAITING_MS ->
+                    true;
+            default -> false;
+        };
     }
 
     /// Whether `let` must not give this name to a value. Lessons are older than the functions of
