@@ -12,8 +12,9 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.run.LogReadText;
+import dev.vitrine.run.RecordRow;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,9 +34,6 @@ final class ResultLogs {
 
     /// How long a node may need to read its log. A paused node does not answer.
     private static final long ANSWER_MS_MAX = 5_000;
-
-    /// The key of a transaction's marker has two shorts: a version, and this type for a commit.
-    private static final short COMMIT = 1;
 
     private final Cluster cluster;
     private final Map<TopicPartition, Log> logs = new HashMap<>();
@@ -139,9 +137,7 @@ final class ResultLogs {
             Payload key = each.key();
             if (each.control()) {
                 isAborted.put(
-                        each.producerId(),
-                        key == null
-                                || ByteBuffer.wrap(key.bytes()).getShort(Short.BYTES) != COMMIT);
+                        each.producerId(), LogReadText.control(key) != RecordRow.Control.COMMIT);
             } else if (each.offset() < leader.logEndOffset()
                     && !isAborted.getOrDefault(each.producerId(), false)) {
                 Payload value = each.value();
@@ -160,7 +156,9 @@ final class ResultLogs {
                 .forEach(all.visible::add);
     }
 
-    private static String text(Payload payload) {
-        return new String(payload.bytes(), StandardCharsets.UTF_8);
+    /// Only the beginning of a long payload is read. Its checksum stands for the rest.
+    static String text(Payload payload) {
+        String text = new String(payload.bytes(), StandardCharsets.UTF_8);
+        return payload.isWhole() ? text : text + "… #" + Integer.toHexString(payload.checksum());
     }
 }

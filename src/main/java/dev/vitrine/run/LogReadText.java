@@ -83,8 +83,8 @@ public final class LogReadText {
         return isFromOutside ? line(key, OUTSIDE_CHARS_MAX, NONE) : text(key, KEY_CHARS_MAX, NONE);
     }
 
-    /// The payload as one line. Different payloads get different lines: a shortened text ends with a
-    /// checksum, and an ambiguous text has quotes.
+    /// The payload as one line. Different payloads get different lines: a shortened text ends with
+    /// a checksum, and an ambiguous text has quotes.
     ///
     /// @param none the text for null
     public static String line(@Nullable Payload payload, int charsMax, String none) {
@@ -102,7 +102,8 @@ public final class LogReadText {
         return misleads ? '"' + text + '"' : text;
     }
 
-    private static RecordRow.Control control(@Nullable Payload key) {
+    /// The kind of a transaction's marker, from its key.
+    public static RecordRow.Control control(@Nullable Payload key) {
         byte[] bytes = bytes(key);
         if (bytes == null) {
             return RecordRow.Control.OTHER;
