@@ -30,7 +30,9 @@ import dev.vitrine.workload.GroupPosition.Read;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /// Finds the groups that read a partition, and puts their signs around the leader's cells. The
 /// signs that matter most take their places first.
@@ -98,11 +100,16 @@ final class ReaderMarks {
         return log != null && log.lastStableOffset() < log.highWatermark();
     }
 
-    /// The groups that read a partition.
+    /// The groups that read a partition. If only some have room, those with members come first.
     private List<Reader> of(TopicPartition id) {
         List<Reader> readers = new ArrayList<>();
-        for (GroupView group : content.groups()) {
-            if (content.readingGroups().of(id).contains(group.name())) {
+        Set<String> names = content.readingGroups().of(id);
+        List<GroupView> groups = new ArrayList<>(content.groups());
+        if (names.size() > ReaderRoom.GROUPS_MAX) {
+            groups.sort(Comparator.comparing(group -> group.members().isEmpty()));
+        }
+        for (GroupView group : groups) {
+            if (names.contains(group.name())) {
                 readers.add(reader(group, id, ClientColours.of(group)));
             }
         }

@@ -97,6 +97,28 @@ class ExploredStageTest {
     }
 
     @Test
+    void logHasTheMarksOfARunningGroupBeforeThoseOfEmptyOnes() {
+        orders(1);
+        TopicPartition id = new TopicPartition("orders", 0);
+        for (String group : List.of("a", "b", "c")) {
+            script.group(1, group, "classic", "Empty", 2, "", List.of());
+            script.commit(group, id, 1);
+        }
+        script.group(
+                1,
+                "mine",
+                "classic",
+                "Stable",
+                1,
+                "range",
+                List.of(ClusterScript.member("cook", "orders", 0)));
+        script.commit("mine", id, 4);
+
+        assertThat(draw(1_334, 630, null).labels())
+                .anyMatch(label -> label.text().contains("committed 4"));
+    }
+
+    @Test
     void morePartitionsThatDoNotFitAreAMatrix() {
         orders(13);
         draw(676, 360, null);
