@@ -863,6 +863,8 @@ public sealed interface Event {
     /// Totals of a producer's own results: sent = acknowledged + failed + pending.
     ///
     /// @param newest the last few of the records that it sent since its previous report
+    /// @param lingering the batches in which pending records wait for more records
+    /// @param waitMs the mean time from sending a record to its acknowledgement, since it started
     record ProducerProgressed(
             int node,
             long atMs,
@@ -871,11 +873,27 @@ public sealed interface Event {
             long acknowledged,
             long failed,
             long pending,
-            List<SentRecord> newest)
+            List<SentRecord> newest,
+            List<LingeringBatch> lingering,
+            long waitMs)
             implements Event {
-        /// Recordings up to version 7 have no `newest`.
+        /// Recordings up to version 7 have no `newest`, and up to version 9 no `lingering`.
         public ProducerProgressed {
             newest = Objects.requireNonNullElse(newest, List.of());
+            lingering = Objects.requireNonNullElse(lingering, List.of());
+        }
+
+        /// A report that says nothing about batches.
+        public ProducerProgressed(
+                int node,
+                long atMs,
+                String client,
+                long sent,
+                long acknowledged,
+                long failed,
+                long pending,
+                List<SentRecord> newest) {
+            this(node, atMs, client, sent, acknowledged, failed, pending, newest, List.of(), 0);
         }
 
         /// A report that names no records.
@@ -897,6 +915,13 @@ public sealed interface Event {
     /// @param key empty for none
     /// @param content the beginning of its content; empty for none
     record SentRecord(long number, String key, String content) {}
+
+    /// A batch in a producer's memory that has room for more records. No request has it yet.
+    ///
+    /// @param bytes as the producer estimates them, with the header of the batch
+    /// @param beganAtMs when it got its first record
+    /// @param leavesAtMs when `linger.ms` is over
+    record LingeringBatch(int partition, int records, int bytes, long beganAtMs, long leavesAtMs) {}
 
     /// Totals of a consumer's own results.
     record ConsumerProgressed(

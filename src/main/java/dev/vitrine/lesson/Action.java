@@ -318,6 +318,13 @@ public sealed interface Action {
                     && known.update() == Setting.Update.READ_ONLY;
         }
 
+        /// The plan of the producer that owns the setting, with the new value.
+        ///
+        /// @throws dev.vitrine.workload.WorkloadException if Kafka's producer rejects it
+        public ProducerPlan in(ProducerPlan plan) {
+            return plan.with(setting, value == null ? "" : value);
+        }
+
         @Override
         public String text() {
             return "set "

@@ -17,6 +17,8 @@ public enum Term {
     PARTITION("partition"),
     KEY("key"),
     BATCH("batch"),
+    LINGERING("lingering"),
+    COMPRESSION("compression"),
     CONSUMER_GROUP("consumer group"),
     COMMITTED_OFFSET("committed offset"),
     LAG("lag"),

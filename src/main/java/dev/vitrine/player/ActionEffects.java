@@ -180,6 +180,11 @@ final class ActionEffects {
             return topic != null
                     && Objects.equals(topic.configs().get(wanted.setting()), wanted.value());
         }
+        if (wanted.owner() instanceof Owner.Producer(String name)) {
+            ProducerPlan plan = workload.producerPlan(name);
+            return plan != null
+                    && Objects.equals(plan.settings().get(wanted.setting()), wanted.value());
+        }
         return actionLog.actionsUntil(Long.MAX_VALUE).stream()
                 .map(ActionLog.Done::action)
                 .filter(Action.Configure.class::isInstance)

@@ -1,5 +1,6 @@
 package dev.vitrine.player;
 
+import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
@@ -60,6 +61,10 @@ final class ScriptedState {
             case Action.PauseClient(String client) -> paused.add(client);
             case Action.ResumeClient(String client) -> paused.remove(client);
             case Action.AddBroker() -> nodes++;
+            case Action.Configure set
+                    when set.owner() instanceof Owner.Producer(String name)
+                            && clients.get(name) instanceof Action.StartProducer(var plan) ->
+                    clients.put(name, new Action.StartProducer(set.in(plan)));
             case Action.Administrative _,
                     Action.Unawaited _,
                     Action.Command _,

@@ -48,7 +48,7 @@ public final class RecordingFile {
     /// - 7: commit 29b7f2f5
     /// - 8: has `SegmentsChanged`, a producer's newest records, and whether a client crashed
     /// - 9: has the `sender` of a request
-    static final int VERSION = 9;
+    static final int VERSION = 10;
 
     /// The oldest version that can be read: the first release.
     static final int OLDEST = 3;

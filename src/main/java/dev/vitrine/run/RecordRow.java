@@ -30,7 +30,13 @@ public record RecordRow(
         @Nullable Place place) {
     /// @param batchOffset the first offset of its batch
     /// @param sequence the number that an idempotent producer gave the record; -1 for none
-    public record Place(long batchOffset, int sequence) {}
+    /// @param size null when unknown
+    public record Place(long batchOffset, int sequence, @Nullable Size size) {}
+
+    /// @param recordBytes of the record in its batch, before compression
+    /// @param batchBytes in the log, after compression
+    /// @param compression as in `compression.type`
+    public record Size(int recordBytes, int batchRecords, int batchBytes, String compression) {}
 
     /// A record whose batch is unknown.
     public RecordRow(

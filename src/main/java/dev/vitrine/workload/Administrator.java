@@ -69,12 +69,16 @@ public final class Administrator implements AutoCloseable {
 
         record Group(String name) implements Owner {}
 
+        /// A producer of the app. The cluster does not know its settings.
+        record Producer(String name) implements Owner {}
+
         default String text() {
             return switch (this) {
                 case Topic(String name) -> "topic " + name;
                 case Broker(int id) -> "broker " + id;
                 case AllBrokers() -> "all brokers";
                 case Group(String name) -> "group " + name;
+                case Producer(String name) -> "producer " + name;
             };
         }
     }
@@ -315,6 +319,8 @@ public final class Administrator implements AutoCloseable {
                     new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
             case Owner.AllBrokers() -> new ConfigResource(ConfigResource.Type.BROKER, "");
             case Owner.Group(String name) -> new ConfigResource(ConfigResource.Type.GROUP, name);
+            case Owner.Producer _ ->
+                    throw new WorkloadException("the cluster has no settings of " + owner.text());
         };
     }
 

@@ -385,7 +385,7 @@ final class ClockedClients {
         }
     }
 
-    private static Object field(Class<?> of, String name, Object owner) {
+    static Object field(Class<?> of, String name, Object owner) {
         try {
             Field field = open(of.getDeclaredField(name));
             return call(() -> field.get(owner));

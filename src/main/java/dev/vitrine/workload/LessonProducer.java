@@ -1,5 +1,6 @@
 package dev.vitrine.workload;
 
+import dev.vitrine.event.Event.LingeringBatch;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
@@ -71,6 +72,7 @@ public final class LessonProducer {
     private final Object lock = new Object();
     private final ClientMetadataReporter belief;
     private final ProducerTransactions transactions;
+    private final ProducerBatches batches;
     private final NewestRecords newest = new NewestRecords();
     private volatile boolean crashing;
 
@@ -128,12 +130,21 @@ public final class LessonProducer {
             events.accept(new Event.ClientStopped(Event.OUTSIDE, clock.nowMs(), plan.name(), why));
             throw ClientSettings.rejected("producer", plan.name(), e);
         }
+        this.batches = new ProducerBatches(kafka, plan.topic());
         this.transactions = new ProducerTransactions(plan, kafka, ledger, this::wake);
         this.thread = ClusterTime.newThread("producer-" + plan.name(), this::run);
     }
 
     void start() {
         thread.start();
+    }
+
+    /// Starts in the place of a stopped producer: with its next key and content, and its totals.
+    void startAfter(LessonProducer stoppedOne, boolean isPaused) {
+        planned = stoppedOne.planned;
+        setPaused(isPaused);
+        emit(ledger.produced(plan.name()), List.of());
+        start();
     }
 
     static Event started(ProducerPlan plan, long nowMs) {
@@ -149,15 +160,14 @@ public final class LessonProducer {
         }
         if (plan.recordBytes() > 0) {
             settings.put("bytes", Integer.toString(plan.recordBytes()));
-            String batch = plan.settings().get(ProducerConfig.BATCH_SIZE_CONFIG);
-            if (batch != null) {
-                settings.put(ProducerConfig.BATCH_SIZE_CONFIG, batch);
-            }
         }
         settings.put("idempotence", plan.idempotent() ? "on" : "off");
         if (plan.isTransactional()) {
             settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, plan.transactionalId());
         }
+        BatchSettings.NAMES.stream()
+                .filter(plan.settings()::containsKey)
+                .forEach(name -> settings.put(name, plan.settings().get(name)));
         String first = plan.settings().get(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG);
         if (first != null) {
             settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, first);
@@ -307,21 +317,29 @@ public final class LessonProducer {
     private void run() {
         Ledger.Produced reported = ledger.produced(plan.name());
         ReportPause pause = new ReportPause(clock, ReportPause.PROGRESS_MS);
+        List<LingeringBatch> lingering = List.of();
         Reason why = Reason.NONE;
         transactions.start();
         try {
             while (true) {
-                long due = awaitDue(reported, pause);
+                long due = awaitDue(reported, !lingering.isEmpty(), pause);
                 if (due < 0) {
                     break;
                 }
                 send(due);
                 reportMetadata();
                 Ledger.Produced now = ledger.produced(plan.name());
-                if (!now.equals(reported) && pause.isOver()) {
-                    emit(now);
+                boolean hasProgressed = !now.equals(reported);
+                if ((hasProgressed || !lingering.isEmpty()) && pause.isOver()) {
+                    List<LingeringBatch> next = batches.lingering(clock.nowMs());
+                    if (hasProgressed || !next.equals(lingering)) {
+                        emit(now, next);
+                    }
+                    if (hasProgressed) {
+                        pause.begin();
+                    }
                     reported = now;
-                    pause.begin();
+                    lingering = next;
                 }
             }
         } catch (InterruptedException | KafkaException | IllegalStateException e) {
@@ -331,7 +349,7 @@ public final class LessonProducer {
         }
         transactions.close();
         close(Duration.ofMillis(STOP_MS_MAX));
-        emit(ledger.produced(plan.name()));
+        emit(ledger.produced(plan.name()), List.of());
         synchronized (lock) {
             stopping = true;
             stopped = true;
@@ -343,8 +361,10 @@ public final class LessonProducer {
 
     /// Waits for something to send or to report.
     ///
+    /// @param lingers whether a batch waits. Nothing tells when it leaves, so the wait is short
     /// @return how many records to send now; -1 when it must stop
-    private long awaitDue(Ledger.Produced reported, ReportPause pause) throws InterruptedException {
+    private long awaitDue(Ledger.Produced reported, boolean lingers, ReportPause pause)
+            throws InterruptedException {
         synchronized (lock) {
             while (true) {
                 if (stopping) {
@@ -362,7 +382,7 @@ public final class LessonProducer {
                     return 0;
                 }
                 long waitMs =
-                        isRated() || owed > 0
+                        isRated() || owed > 0 || lingers
                                 ? LOOK_MS
                                 : knowsTopic ? ClientMetadataReporter.LOOK_MS : 0;
                 if (!now.equals(reported)) {
@@ -372,6 +392,9 @@ public final class LessonProducer {
                     }
                 }
                 lock.wait(waitMs);
+                if (lingers) {
+                    return 0;
+                }
             }
         }
     }
@@ -459,8 +482,9 @@ public final class LessonProducer {
         if (value == null) {
             sent.headers().add(ID_HEADER, id.value("", 0));
         }
+        long sentAtMs = clock.nowMs();
         try {
-            kafka.send(sent, (metadata, failure) -> completed(id, metadata, failure));
+            kafka.send(sent, (metadata, failure) -> completed(id, sentAtMs, metadata, failure));
         } catch (IllegalStateException | KafkaException e) {
             ledger.failed(id, nameOf(e));
         }
@@ -506,9 +530,10 @@ public final class LessonProducer {
         return texts.isEmpty() ? null : texts.get((int) (planned % texts.size()));
     }
 
-    private void completed(RecordId id, RecordMetadata metadata, @Nullable Exception failure) {
+    private void completed(RecordId id, long sentAtMs, RecordMetadata metadata, @Nullable Exception failure) {
         if (failure == null) {
             knowsTopic = true;
+            batches.acknowledgedAfter(clock.nowMs() - sentAtMs);
             ledger.acknowledged(
                     id, metadata.partition(), metadata.hasOffset() ? metadata.offset() : -1);
         } else {
@@ -529,12 +554,19 @@ public final class LessonProducer {
         return text == null ? failure.getClass().getSimpleName() : text;
     }
 
-    private void emit(Ledger.Produced totals) {
-        events.accept(progressed(plan.name(), totals, newest.take(), clock.nowMs()));
+    private void emit(Ledger.Produced totals, List<LingeringBatch> lingering) {
+        events.accept(
+                progressed(
+                        plan.name(), totals, clock.nowMs(), newest.take(), lingering, batches.waitMs()));
     }
 
     static Event progressed(
-            String producer, Ledger.Produced totals, List<Event.SentRecord> newest, long nowMs) {
+            String producer,
+            Ledger.Produced totals,
+            long nowMs,
+            List<Event.SentRecord> newest,
+            List<LingeringBatch> lingering,
+            long waitMs) {
         return new Event.ProducerProgressed(
                 Event.OUTSIDE,
                 nowMs,
@@ -543,7 +575,9 @@ public final class LessonProducer {
                 totals.acknowledged(),
                 totals.failed(),
                 totals.pending(),
-                newest);
+                newest,
+                lingering,
+                waitMs);
     }
 
     /// Stops the producer. Pending records have one second; then they fail. Blocks until it has

@@ -156,7 +156,7 @@ final class PipelineOutput {
         if (!now.equals(reported)) {
             reported = now;
             pause.begin();
-            events.accept(LessonProducer.progressed(plan.name(), now, List.of(), clock.nowMs()));
+            events.accept(LessonProducer.progressed(plan.name(), now, clock.nowMs(), List.of(), List.of(), 0));
         }
     }
 

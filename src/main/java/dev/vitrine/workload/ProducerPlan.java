@@ -1,5 +1,7 @@
 package dev.vitrine.workload;
 
+import java.util.TreeSet;
+import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 import java.util.Collections;
@@ -107,6 +109,21 @@ public record ProducerPlan(
                 recordBytes,
                 changedRate,
                 changedSettings);
+    }
+
+    /// The names of Kafka's settings, without those for which a plan has a field.
+    public static Set<String> changeableSettings() {
+        Set<String> names = new TreeSet<>(ProducerConfig.configNames());
+        names.remove(ProducerConfig.ACKS_CONFIG);
+        names.remove(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG);
+        names.remove(ProducerConfig.CLIENT_ID_CONFIG);
+        return names;
+    }
+
+    /// @throws WorkloadException when Kafka's producer does not know a setting, or rejects its
+    ///   value
+    public static void checkValues(Map<String, String> settings) {
+        ClientSettings.checkProducer(settings);
     }
 
     /// Checks the content of a record.

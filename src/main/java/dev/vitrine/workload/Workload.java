@@ -97,6 +97,24 @@ public final class Workload implements AutoCloseable {
         return started;
     }
 
+    /// Closes a producer and starts it with another plan, because Kafka's producer reads its
+    /// settings only once. It sends its batches first. Blocks until it runs again.
+    ///
+    /// @throws WorkloadException when the producer is not running, or Kafka rejects the settings
+    public void restartProducer(ProducerPlan plan) {
+        plan.checkSettings();
+        LessonProducer before = producer(plan.name());
+        boolean isPaused = before.isPaused();
+        stop(plan.name());
+        synchronized (this) {
+            checkFree(plan.name());
+            LessonProducer next =
+                    new LessonProducer(plan, bootstrap.get(), run, ledger, clock, events);
+            producers.put(plan.name(), next);
+            next.startAfter(before, isPaused);
+        }
+    }
+
     /// Starts a consumer. It may have the name of a stopped client.
     ///
     /// @throws WorkloadException with one sentence when it fails

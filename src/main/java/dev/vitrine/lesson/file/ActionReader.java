@@ -423,6 +423,10 @@ public final class ActionReader {
                     case "broker" ->
                             new Owner.Broker(fields.integerUpTo("broker", symbols.lastNode()));
                     case "group" -> new Owner.Group(fields.text("group"));
+                    case "producer" ->
+                            new Owner.Producer(
+                                    fields.existingName(
+                                            "producer", "producer", symbols.producers()));
                     default -> {
                         if (!fields.isTrue("allBrokers")) {
                             throw fields.wrong("allBrokers", "allBrokers must be true or left out");
@@ -443,6 +447,7 @@ public final class ActionReader {
             case Owner.Topic _ -> TopicSettings.ALL.keySet();
             case Owner.Broker _, Owner.AllBrokers _ -> BrokerSettings.ALL.keySet();
             case Owner.Group _ -> GroupSettings.ALL.keySet();
+            case Owner.Producer _ -> ProducerPlan.changeableSettings();
         };
     }
 
@@ -451,6 +456,7 @@ public final class ActionReader {
             case Owner.Topic _ -> Settings.ofTopic(setting, Settings.ofBroker(Map.of()));
             case Owner.Broker _, Owner.AllBrokers _ -> Settings.ofBroker(setting);
             case Owner.Group _ -> {}
+            case Owner.Producer _ -> ProducerPlan.checkValues(setting);
         }
     }
 

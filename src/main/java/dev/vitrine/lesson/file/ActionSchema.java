@@ -259,10 +259,15 @@ public final class ActionSchema {
             choice(
                     "configure",
                     "a setting",
-                    List.of("topic", "broker", "group", "allBrokers"),
+                    List.of("topic", "broker", "group", "producer", "allBrokers"),
                     field("topic", new Text(), "Changes a setting of this topic."),
                     field("broker", new Whole(1, BROKERS_MAX), "Changes a setting of this broker."),
                     field("group", new Text(), "Changes a setting of this consumer group."),
+                    field(
+                            "producer",
+                            new Text(),
+                            "Changes a setting of this producer, such as linger.ms. It sends its"
+                                    + " batches and starts again."),
                     field("allBrokers", new Bool(), "Changes a setting of all brokers."),
                     required("setting", new Text(), "The setting's name in Kafka."),
                     field(
@@ -392,7 +397,7 @@ public final class ActionSchema {
                             "configure",
                             new Part(CONFIGURE),
                             "Changes a setting. If a broker reads it only when it starts, the"
-                                    + " broker restarts."),
+                                    + " broker restarts. A producer always does."),
                     field("reassign", new Part(REASSIGN), "Moves a partition to other brokers."),
                     field("elect", new Part(ELECT), "Elects a new leader for a partition."),
                     field(

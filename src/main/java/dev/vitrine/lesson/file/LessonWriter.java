@@ -321,6 +321,7 @@ public final class LessonWriter {
             case Owner.Topic(String name) -> json.put("topic", name);
             case Owner.Broker(int id) -> json.put("broker", id);
             case Owner.Group(String name) -> json.put("group", name);
+            case Owner.Producer(String name) -> json.put("producer", name);
             case Owner.AllBrokers() -> json.put("allBrokers", true);
         }
         json.put("setting", configure.setting());

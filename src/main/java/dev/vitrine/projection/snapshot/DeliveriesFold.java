@@ -51,6 +51,7 @@ public final class DeliveriesFold implements Copyable {
                 producer.sent = before.sent;
                 producer.done = before.sent;
                 producer.failed = before.failed;
+                producer.batching.continueAfter(before.batching);
             }
             producers.put(event.client(), producer);
         }
@@ -66,6 +67,7 @@ public final class DeliveriesFold implements Copyable {
     public void requested(Event.RequestReceived event, List<TopicPartition> about) {
         Producer producer = producer(event.clientId(), RequestApi.of(event.api()));
         if (producer != null) {
+            producer.batching.requested(event);
             producer.requested(event.node(), event.connection(), about);
         }
     }
@@ -191,6 +193,8 @@ public final class DeliveriesFold implements Copyable {
         /// By their numbers, from 1.
         final TreeMap<Long, SentRecord> newest = new TreeMap<>();
 
+        final Batching.Fold batching = new Batching.Fold();
+
         long sent;
         long done;
         long failed;
@@ -221,6 +225,7 @@ public final class DeliveriesFold implements Copyable {
             if (event.sent() > sent) {
                 begin();
             }
+            batching.progressed(event);
             sent = event.sent();
             done = event.acknowledged() + event.failed();
             failed = event.failed();
@@ -355,7 +360,8 @@ public final class DeliveriesFold implements Copyable {
                                 Math.max(0, sent - before),
                                 List.copyOf(first),
                                 List.copyOf(newest.values()),
-                                failed > failedBefore);
+                                failed > failedBefore,
+ batching.view());
                 view = made;
             }
             return made;

@@ -15,13 +15,15 @@ import java.util.List;
 /// @param first the first of these records, as many as are known
 /// @param newest the last records of the producer, also of earlier sends; oldest first
 /// @param hasFailed whether the producer gave up a record of this send
+/// @param batching of all its sends
 public record Delivery(
         List<Attempt> attempts,
         long records,
         List<SentRecord> first,
         List<SentRecord> newest,
-        boolean hasFailed) {
-    public static final Delivery NONE = new Delivery(List.of(), 0, List.of(), List.of(), false);
+        boolean hasFailed,
+        Batching batching) {
+    public static final Delivery NONE = new Delivery(List.of(), 0, List.of(), List.of(), false, Batching.NONE);
 
     public enum Result {
         /// The broker has the request, and has not answered yet.

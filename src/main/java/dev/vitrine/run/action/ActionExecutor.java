@@ -263,6 +263,10 @@ public final class ActionExecutor {
                     administrator.elect(id.topic(), id.partition(), unclean);
             case Action.SetOffsets(var offsets) -> administrator.setOffsets(offsets);
             case Action.SendRecord(var record) -> workload.hand().send(record);
+            case Action.Configure set when set.owner() instanceof Owner.Producer(String name) -> {
+                ProducerPlan plan = set.in(workload.producer(name).plan());
+                workload.restartProducer(plan.with(BOOTSTRAP, firstAddress(plan.settings())));
+            }
             case Action.Configure configure when configure.restartsBrokers() ->
                     brokersOf(configure.owner()).forEach(broker -> restart(broker, configure));
             case Action.Configure(Owner owner, String setting, var value) ->
@@ -278,7 +282,7 @@ public final class ActionExecutor {
                             .filter(node -> node.role().isBroker())
                             .map(NodeStatus::node)
                             .toList();
-            case Owner.Topic _, Owner.Group _ -> List.of();
+            case Owner.Topic _, Owner.Group _, Owner.Producer _ -> List.of();
         };
     }
 

@@ -98,6 +98,8 @@ final class ActionCommands {
                     serve(
                             say("An operator changes server.properties, and restarts the broker."),
                             action);
+            case Action.Configure change when change.owner() instanceof Owner.Producer ->
+                    serve(say("A program closes its producer, and creates a new one."), action);
             case Action.Configure change -> configure(change);
             case Action.SendRecord send -> send(send);
             case Action.StartProducer(ProducerPlan plan) -> produce(plan);
@@ -281,6 +283,7 @@ final class ActionCommands {
                             alter.add("--entity-type", "brokers").add("--entity-name", id);
                     case Owner.AllBrokers() ->
                             alter.add("--entity-type", "brokers").add("--entity-default");
+                    case Owner.Producer _ -> throw new IllegalArgumentException(change.text());
                 };
         String value = change.value();
         if (value == null) {

@@ -51,6 +51,17 @@ public final class NumberFormats {
         return Texts.decimalPoint() + Long.toString(digit);
     }
 
+    /// `0.9 kB`, `16.4 kB`
+    public static String kilobytes(long bytes) {
+        return say("%s kB", tenths(bytes / 1_000.0));
+    }
+
+    /// `2.5`, `1 041.0`; not for negative numbers.
+    public static String tenths(double number) {
+        long all = Math.round(number * 10);
+        return grouped(all / 10) + decimal(all % 10);
+    }
+
     /// `1.2 s`, `42 s`, `3 min`, `2 h`
     public static String duration(long ms) {
         long positive = Math.max(0, ms);

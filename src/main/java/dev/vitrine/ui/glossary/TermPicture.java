@@ -140,6 +140,12 @@ record TermPicture(
                             .with(PARTITION, OFFSET);
             case KEY -> of("keys", SHOP_CARD).at(Sign.NOTE, SHOP).with(PARTITION, KEY);
             case BATCH -> of("batch", FIRST).at(Sign.BATCH, ORDERS_0).with(OFFSET, BATCH);
+            case LINGERING -> of("lingering", SHOP_CARD).at(Sign.LINGERING, SHOP).with(BATCH);
+            case COMPRESSION ->
+                    of("lingering", FIRST)
+                            .large()
+                            .atRecords(Sign.BATCH_BYTES, 4, 8)
+                            .with(OFFSET, BATCH);
             case CONSUMER_GROUP -> of("partitions").at(GROUP).with(PARTITION, CONSUMER_GROUP);
             case COMMITTED_OFFSET ->
                     of("lag", FIRST)

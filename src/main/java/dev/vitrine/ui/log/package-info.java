@@ -14,6 +14,6 @@
 /// 4. [LogLabels]: the numbers and words around the cells; [MarkNames]: the names of special
 ///    offsets below them
 /// 5. [SegmentBoxes], [EmptyPlaces], [DeletedPlaces], [OutOfDateWords]: signs that span several
-///    named cells, with `CellSpans`
+///    named cells, with `CellSpans`. A [StoredBatch] has the cells of one batch
 /// 6. [Signs]: what was drawn, in words
 package dev.vitrine.ui.log;

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.model;
 
+import dev.vitrine.workload.BatchSettings;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.Event;
@@ -247,6 +248,10 @@ record Inspector(
                             "",
                             produced.failed() == 0 ? Severity.PLAIN : Severity.BAD));
             details.add(Detail.of(say("Pending"), NumberFormats.grouped(produced.pending())));
+            if (client.settings().containsKey(BatchSettings.LINGER)) {
+                long lingering = client.delivery().batching().lingeringRecords();
+                details.add(Detail.of(say("Lingering"), NumberFormats.grouped(lingering)));
+            }
             details.add(
                     Detail.of(
                             say("Requests"),

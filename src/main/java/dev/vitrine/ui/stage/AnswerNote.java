@@ -43,7 +43,12 @@ final class AnswerNote {
         if (totals == null || wires.isEmpty() || producer.settings().containsKey("rate")) {
             return;
         }
-        boolean waits = totals.pending() > 0;
+        long lingering = delivery.batching().lingeringRecords();
+        boolean waits = totals.pending() > lingering;
+        if (!waits && lingering > 0) {
+            // The last answer was for other records.
+            return;
+        }
         Delivery.Result wanted = waits ? Delivery.Result.WAITING : Delivery.Result.STORED;
         List<Subject> about = new ArrayList<>();
         for (Attempt each : delivery.attempts()) {

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.ui.log.StoredBatch;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
@@ -28,12 +29,12 @@ import java.util.List;
 import java.util.Objects;
 
 /// Draws a bracket below each stored batch that a text refers to. Once idempotence is explained it
-/// has the sequence numbers, and words after the last cell say what they did to a repeat.
+/// has the sequence numbers, and words after the last cell say what they did to a repeat. Where
+/// batches are the subject, each has a bracket, with the number of its records or its size.
 ///
 /// @param cells those of the log, without truncated ones
 record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
     private static final double HOOK = 5;
-    private static final double WIDTH = 1.5;
 
     /// Keeps the brackets of neighbours apart.
     private static final double INSET = 2;
@@ -42,14 +43,19 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
     private static final double AIR = 12;
 
     void draw(Box line) {
+        BatchSigns signs = new BatchSigns(content);
+        if (signs.areTheSubject()) {
+            boolean showsBytes = signs.showsBytes();
+            for (StoredBatch batch : StoredBatch.of(cells)) {
+                draw(line, batch, showsBytes ? List.of() : counts(batch));
+            }
+            return;
+        }
         if (content.options().references().stream().noneMatch(each -> each.sign() == Sign.BATCH)) {
             return;
         }
-        List<CellRun<Long>> batches =
-                CellRun.of(cells, BatchBrackets::batchOffset).stream()
-                        .filter(this::isWanted)
-                        .toList();
-        batches.forEach(batch -> draw(line, batch));
+        List<StoredBatch> batches = StoredBatch.of(cells).stream().filter(this::isWanted).toList();
+        batches.forEach(batch -> draw(line, batch, texts(batch)));
         if (!batches.isEmpty()
                 && batches.getLast().to() == lines.log().row().log().logEndOffset()
                 && content.options().explains(Term.IDEMPOTENCE)) {
@@ -57,13 +63,14 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         }
     }
 
-    private static @Nullable Long batchOffset(Cell cell) {
-        RecordRow record = cell.record();
-        RecordRow.Place place = record == null || record.control() != null ? null : record.place();
-        return place == null ? null : place.batchOffset();
+    /// The longest first.
+    private static List<String> counts(StoredBatch batch) {
+        String records = grouped(batch.records());
+        return List.of(
+                say("one batch of %s", records), say("batch of %s", records), say("batch"), records);
     }
 
-    private boolean isWanted(CellRun<Long> batch) {
+    private boolean isWanted(StoredBatch batch) {
         SignMeaning meaning = meaning(batch, Ink.TEXT);
         for (Reference each : content.options().references()) {
             Range offsets = each.offsets();
@@ -76,7 +83,7 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         return false;
     }
 
-    private SignMeaning meaning(CellRun<Long> batch, Ink ink) {
+    private SignMeaning meaning(StoredBatch batch, Ink ink) {
         RecordId id = record(batch.from()).id();
         List<Subject> about = new ArrayList<>(List.of(lines.replica()));
         if (id != null) {
@@ -96,7 +103,7 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
     }
 
     /// `4`, or `0–1`; empty for a batch without numbers.
-    private String numbers(CellRun<Long> batch) {
+    private String numbers(StoredBatch batch) {
         int first = Objects.requireNonNull(record(batch.from()).place()).sequence();
         int last = Objects.requireNonNull(record(batch.to() - 1).place()).sequence();
         return first < 0
@@ -105,7 +112,7 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
     }
 
     /// The longest first.
-    private List<String> texts(CellRun<Long> batch) {
+    private List<String> texts(StoredBatch batch) {
         if (!content.options().explains(Term.IDEMPOTENCE) || !isNumberingTheSubject()) {
             RecordId id = record(batch.from()).id();
             return id != null && hasSeveralProducers()
@@ -129,23 +136,20 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
                 .anyMatch(each -> "off".equals(each.settings().get("idempotence")));
     }
 
-    private void draw(Box line, CellRun<Long> batch) {
+    /// @param texts the longest first; none for the bar of its size
+    private void draw(Box line, StoredBatch batch, List<String> texts) {
         DrawingBuilder drawing = lines.drawing();
         Box cellsOfIt = lines.at(line, batch.from(), batch.to());
         Box span = SignLines.in(line, cellsOfIt.x() + INSET, cellsOfIt.width() - 2 * INSET);
         if (!lines.take(span)) {
             return;
         }
-        List<String> texts = texts(batch);
         Ink ink = Ink.hueText(content.hue(lines.log().row().log().id()));
         double y = span.y();
-        drawing.add(
-                new Shape.Path(
-                        List.of(span.x(), span.x(), span.right(), span.right()),
-                        List.of(y - HOOK, y, y, y - HOOK),
-                        WIDTH,
-                        Tint.of(ink),
-                        Shape.Dash.SOLID));
+        drawing.add(StoredBatch.bracket(span.x(), span.right(), y, HOOK, Tint.of(ink)));
+        if (texts.isEmpty()) {
+            new BatchBytes(lines, batch, ink).draw(span, meaning(batch, ink).about());
+        }
         texts.stream()
                 .filter(text -> drawing.width(text, TextStyle.STRONG) <= cellsOfIt.width())
                 .findFirst()
@@ -160,13 +164,13 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         Box box = span.union(lines.track().cell(batch.from()));
         drawing.sign(
                 lines.log().row().id("batch") + "-" + batch.from(),
-                texts.getFirst(),
+                texts.isEmpty() ? say("one batch") : texts.getFirst(),
                 box,
                 meaning(batch, ink));
     }
 
     /// Says what became of the last batch, if it came a second time.
-    private void repeat(CellRun<Long> batch) {
+    private void repeat(StoredBatch batch) {
         String numbers = numbers(batch);
         RecordRow first = record(batch.from());
         List<RecordRow> same =
@@ -190,17 +194,17 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         }
     }
 
-    private boolean cameAgain(CellRun<Long> batch) {
+    private boolean cameAgain(StoredBatch batch) {
         ReplicaView log = lines.log().row().log();
         return content.left().stream()
                 .flatMap(each -> each.delivery().attempts().stream())
                 .anyMatch(each ->
                         each.node() == log.node()
                                 && each.partitions().contains(log.id())
-                                && each.storedAt() == batch.value());
+                                && each.storedAt() == batch.first());
     }
 
-    private void write(CellRun<Long> batch, String text, Ink ink) {
+    private void write(StoredBatch batch, String text, Ink ink) {
         Box last = lines.track().cell(batch.to() - 1);
         double x = last.right() + AIR;
         WrappedPill pill = WrappedPill.of(lines.drawing(), text, lines.track().box().right() - x);

@@ -93,7 +93,10 @@ record ClientSummary(
                                 : consumer.received(received, table.isEmpty() ? records : 0));
             }
         } else if (client.kind() == StageClient.Kind.PRODUCER && view != null) {
-            parts.addAll(new ProducerSummary(drawing, content, view, width).parts(detail));
+            ProducerSummary producer = new ProducerSummary(drawing, content, view, width);
+            BatchSigns batches = new BatchSigns(content);
+            boolean showsBatch = view.isHere() && batches.showsLingering(view, records > 0);
+            parts.addAll(producer.parts(detail, showsBatch));
             if (!options.showsInternals()) {
                 Ink ink = ClientColours.ink(client);
                 parts.addAll(new AwaitedCopies(drawing, content, view, ink, width).parts());
@@ -103,6 +106,12 @@ record ClientSummary(
                 parts.addAll(
                         new ProducerMemory(drawing, content, contents, view, ink, width).parts());
                 NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+                if (showsBatch) {
+                    parts.addAll(new LingeringNote(note, ink).parts());
+                }
+                if (batches.refersTo(Sign.BATCH_COSTS, view)) {
+                    parts.addAll(new BatchCosts(note, ink, producer.rate()).parts());
+                }
                 List<CardPart> asked =
                         new ArrayList<>(new RouteNotes(drawing, content, view, width).ofProducer());
                 asked.addAll(new RemainderNote(note, ink, contents).parts());

@@ -174,7 +174,7 @@ record Countdown(
     }
 
     /// `5 s`, `1.5 s`, `10 min`
-    private static String length(long ms) {
+    static String length(long ms) {
         boolean isWhole = ms % SECOND_MS == 0 && ms < 2 * MINUTE_MS;
         return isWhole ? ms / SECOND_MS + " s" : NumberFormats.duration(ms);
     }

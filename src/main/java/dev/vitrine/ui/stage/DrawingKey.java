@@ -141,6 +141,7 @@ record DrawingKey(
         boolean ages =
                 now.nodes().stream().anyMatch(DrawingKey::isDown)
                         || Countdowns.mayRun(now)
+                        || now.clients().stream().anyMatch(DrawingKey::lingers)
                         || now.clients().stream().anyMatch(client -> isStale(client, input))
                         || now.partitions().stream()
                                 .flatMap(partition -> partition.logs().stream())
@@ -150,6 +151,10 @@ record DrawingKey(
 
     private static boolean isStale(ClientView client, DrawingInput input) {
         return StaleBadge.of(input.snapshot(), client.name(), input.nowMs()) != null;
+    }
+
+    private static boolean lingers(ClientView client) {
+        return !client.delivery().batching().lingering().isEmpty();
     }
 
     private static boolean isDown(NodeView node) {

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.workload.BatchSettings;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -47,9 +48,6 @@ record ProducerNote(
 
     /// This many records in a row show that a producer stays with a partition.
     private static final int STRETCH_MIN = 3;
-
-    /// Kafka's default for `batch.size`.
-    private static final long BATCH_BYTES = 16_384;
 
     private static final String ARROW = "→";
 
@@ -138,7 +136,7 @@ record ProducerNote(
     /// known only since the producer's newest start.
     private List<CardPart> gauges(List<RecordFate> stored) {
         long size = setting("bytes", 0);
-        long limit = Math.max(1, setting("batch.size", BATCH_BYTES));
+        long limit = Math.max(1, new BatchSettings(producer.settings()).size());
         List<PartitionGauge> gauges = new ArrayList<>();
         for (RecordFate fate : stored) {
             if (fate.id().number() > producer.run().recordsBefore()) {

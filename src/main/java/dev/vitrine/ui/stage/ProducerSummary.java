@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.workload.BatchSettings;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
@@ -26,7 +27,8 @@ record ProducerSummary(
         DrawingBuilder drawing, StageContent content, ClientView producer, double width) {
     private static final double AIR = 5;
 
-    List<CardPart> parts(ClientDetail detail) {
+    /// @param showsBatch whether a note shows the records that linger
+    List<CardPart> parts(ClientDetail detail, boolean showsBatch) {
         StageOptions options = content.options();
         Produced results = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         List<CardPart> parts = new ArrayList<>();
@@ -40,14 +42,45 @@ record ProducerSummary(
                                 ? lines(numbering(), TextStyle.STRONG, Ink.TEXT)
                                 : lines(does(options), TextStyle.BODY, Ink.MUTED));
             }
-            parts.addAll(detail == ClientDetail.LOW ? List.of() : inWords(results));
+            parts.addAll(batchSettings(detail));
+            parts.addAll(detail == ClientDetail.LOW ? List.of() : inWords(results, showsBatch));
         } else if (producer.inApp()) {
+            parts.addAll(batchSettings(detail));
             parts.add(inOneLine(results));
         }
         if (results.lost() > 0) {
             parts.addAll(lost(grouped(results.lost()), detail));
         }
         return parts;
+    }
+
+    private List<CardPart> batchSettings(ClientDetail detail) {
+        BatchSigns signs = new BatchSigns(content);
+        boolean hasRoom = detail == ClientDetail.FULL || signs.areTheSubject();
+        if (!producer.inApp() || !producer.isHere() || !hasRoom || !signs.showsSettings()) {
+            return List.of();
+        }
+        List<String> texts = new BatchSettings(producer.settings()).texts();
+        if (content.options().showsInternals()) {
+            return texts.stream()
+                    .<CardPart>map(each -> CardPart.Line.of(each, TextStyle.SMALL, Ink.MUTED))
+                    .toList();
+        }
+        NoteOnCard note = new NoteOnCard(drawing, content, producer, width);
+        Ink ink = ClientColours.ink(StageClient.producer(producer));
+        // A line breaks only between two settings.
+        String all = String.join(", ", texts);
+        return texts.isEmpty() ? List.of() : note.of(Sign.BATCH_SETTINGS, ink, all);
+    }
+
+    /// The records that it sends in a second; 0 if it sends on request.
+    double rate() {
+        String number = rateNumber();
+        return number.matches("\\d{1,9}(\\.\\d{1,20})?") ? Double.parseDouble(number) : 0;
+    }
+
+    private String rateNumber() {
+        return producer.settings().getOrDefault("rate", "").split(" ", -1)[0];
     }
 
     /// Whether all producers have `acks=all`, so that idempotence is what tells them apart.
@@ -100,21 +133,33 @@ record ProducerSummary(
         return parts;
     }
 
-    private List<CardPart> inWords(Produced results) {
+    private List<CardPart> inWords(Produced results, boolean showsBatch) {
         List<CardPart> parts = new ArrayList<>();
         if (results.sent() == 0) {
             return parts;
         }
         parts.add(new CardPart.Space(AIR));
-        String sent = say("%s sent", grouped(results.sent()));
+        long lingering = producer.delivery().batching().lingeringRecords();
+        // Beside the batch, its records must not count as sent.
+        String sent = say("%s sent", grouped(results.sent() - (showsBatch ? lingering : 0)));
         // With acks=0 no broker says what it stored.
         String known =
                 producer.asksForNoAnswer()
                         ? (results.failed() == 0 ? say("%s, no error", sent) : sent)
                         : sent + ", " + say("%s stored", grouped(results.acknowledged()));
         parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Ink.TEXT : Ink.MUTED));
-        if (results.pending() > 0) {
-            String count = grouped(results.pending());
+        if (lingering > 0 && !showsBatch) {
+            String words =
+                    content.options().explains(Term.BATCH)
+                            ? say("%s still in its batch", grouped(lingering))
+                            : say("%s about to leave", grouped(lingering));
+            parts.addAll(lines(words, TextStyle.STRONG, Ink.TEXT));
+        }
+        if (results.pending() <= lingering && showsBatch && rate() > 0) {
+            // The next line comes and goes with each batch.
+            parts.add(new CardPart.Space(CardPart.Line.HEIGHT));
+        } else if (results.pending() > lingering) {
+            String count = grouped(results.pending() - lingering);
             String pending =
                     isRefused()
                             ? say("%s refused, trying again", count)
@@ -167,10 +212,16 @@ record ProducerSummary(
         return CardPart.Line.wrapped(drawing, text, style, ink, width);
     }
 
+    private boolean differsOnlyInBatches() {
+        return new BatchSigns(content).areTheSubject()
+                && content.left().stream()
+                        .allMatch(each -> "all".equals(each.settings().get("acks")));
+    }
+
     /// Which answers it waits for once that is explained, otherwise how much it sends.
     private String does(StageOptions options) {
         String acks = producer.settings().getOrDefault("acks", "");
-        if (options.explains(Term.ACKS) && !acks.isEmpty()) {
+        if (options.explains(Term.ACKS) && !acks.isEmpty() && !differsOnlyInBatches()) {
             return say(
                     switch (acks) {
                         case "0" -> "waits for no answer (acks=0)";
@@ -181,11 +232,10 @@ record ProducerSummary(
                                         : "waits for every copy (acks=all)";
                     });
         }
-        String rate = producer.settings().getOrDefault("rate", "");
-        if (rate.isEmpty()) {
+        String number = rateNumber();
+        if (number.isEmpty()) {
             return say("sends %s", RecordNoun.of(producer.topic(), 2));
         }
-        String number = rate.substring(0, rate.indexOf(' '));
         long count = number.equals("1") ? 1 : 2;
         return say("%s %s a second", number, RecordNoun.of(producer.topic(), count));
     }

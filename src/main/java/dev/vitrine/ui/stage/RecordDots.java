@@ -89,6 +89,10 @@ record RecordDots(
                 double left = at.x() - strip.width() / 2;
                 int hue = content.hue(way.id());
                 box = strip.draw(drawing, input.palette(), left, at.y(), hue, true);
+                if (way.kind() == Kind.SEND && isOneBatch(way)) {
+                    double y = box.bottom() + DrawingBuilder.PILL_HEIGHT;
+                    drawing.pill(at.x(), y, say("one request"), Ink.hueText(hue), false);
+                }
             }
             describe(drawing, way, box == null ? dot(drawing, way, at) : box);
         }
@@ -98,11 +102,28 @@ record RecordDots(
         return Math.max(1, way.to() - way.from());
     }
 
-    /// Of the first records, as many as are known.
-    private List<String> names(Way way) {
+    /// Whether batches are the subject, and these records are exactly one.
+    private boolean isOneBatch(Way way) {
+        ReplicaView log = log(way);
+        RecordRow row = log == null ? null : contents.row(log, way.from());
+        RecordRow.Place place = row == null ? null : row.place();
+        RecordRow.Size size = place == null ? null : place.size();
+        return place != null
+                && size != null
+                && place.batchOffset() == way.from()
+                && size.batchRecords() == count(way)
+                && new BatchSigns(content).areTheSubject();
+    }
+
+    private @Nullable ReplicaView log(Way way) {
         PartitionView partition =
                 content.snapshot().partition(way.id().topic(), way.id().partition());
-        ReplicaView log = partition == null ? null : partition.log(way.node());
+        return partition == null ? null : partition.log(way.node());
+    }
+
+    /// Of the first records, as many as are known.
+    private List<String> names(Way way) {
+        ReplicaView log = log(way);
         List<String> names = new ArrayList<>();
         long end = Math.min(way.to(), way.from() + RecordStrip.CELLS_MAX);
         for (long offset = way.from(); log != null && offset < end; offset++) {

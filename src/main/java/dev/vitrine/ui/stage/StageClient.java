@@ -32,6 +32,10 @@ record StageClient(
         OTHER
     }
 
+    static StageClient producer(ClientView view) {
+        return new StageClient(view.name(), Kind.PRODUCER, view, null, null);
+    }
+
     /// The clients at the left of the brokers.
     static List<StageClient> left(StageContent content) {
         List<StageClient> clients = new ArrayList<>();

@@ -46,6 +46,11 @@ record StageGeometry(
 
     private static final double GROUPS = 198;
 
+    /// The width for producers that show their batches, and its largest share of the stage.
+    private static final double BATCHES = 296;
+
+    private static final double BATCHES_SHARE = 0.31;
+
     /// With more rows the cards of a stage that is explored may need to lie side by side. The side
     /// columns and their gaps are narrow then.
     private static final int ONE_COLUMN_ROWS_MAX = 6;
@@ -58,8 +63,10 @@ record StageGeometry(
 
     /// The side columns that take room. In a lesson a column without clients leaves its room to the
     /// brokers.
-    record Sides(boolean hasLeft, boolean hasRight) {
-        static final Sides BOTH = new Sides(true, true);
+    ///
+    /// @param hasBatches whether the producers need room for their batches
+    record Sides(boolean hasLeft, boolean hasRight, boolean hasBatches) {
+        static final Sides BOTH = new Sides(true, true, false);
     }
 
     /// How much there is to place.
@@ -161,6 +168,9 @@ record StageGeometry(
             right = Math.min(right, GROUPS + NARROW_AIR);
             gapLeft = Math.min(gapLeft, Math.max(gapMin, NARROW_GAP));
             gapRight = Math.min(gapRight, NARROW_GAP);
+        }
+        if (load.sides().hasBatches()) {
+            left = Math.max(left, Math.round(Math.min(BATCHES, width * BATCHES_SHARE)));
         }
         if (!load.sides().hasLeft()) {
             left = 0;

@@ -419,7 +419,8 @@ public final class StageLayout implements DrawingSource {
                         || !ClientOutline.of(content, controls, true).isEmpty(),
                 !StageClient.right(content).isEmpty()
                         || !ReplicaList.shown(content).isEmpty()
-                        || !ClientOutline.of(content, controls, false).isEmpty());
+                        || !ClientOutline.of(content, controls, false).isEmpty(),
+                new BatchSigns(content).areTheSubject());
     }
 
     /// Gives the signs of the readers as much height as the cells can spare.

@@ -122,6 +122,8 @@ public record StepNeeds(
             case Action.Elect elect -> topic(elect.partition().topic());
             case Action.Configure set when set.owner() instanceof Owner.Topic(String name) ->
                     topic(name);
+            case Action.Configure set when set.owner() instanceof Owner.Producer(String name) ->
+                    client(name);
             case Action.SetOffsets(var offsets) ->
                     List.of(
                             new Subject.OfGroup(offsets.group()),

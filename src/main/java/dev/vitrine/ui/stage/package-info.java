@@ -22,7 +22,7 @@
 ///    `ReplicaWords` (with `ElectionWords`), `EmptyDisk` and `LogSigns` (`MissingRecords`,
 ///    `DroppedRecords`, `LostPlaces`, `FramedRecords`, `EpochBands`, `MarkLines`), whose words take
 ///    the `FreeRoom`. `Countdowns` says which broker or client has a `Countdown`. `BatchBrackets`
-///    and `NeverStored` show what producers sent
+///    with `BatchBytes`, and `NeverStored` show what producers sent
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
 /// 7. `ClientColumns`: the columns at the sides, and the `ClientDetail` that fits. For each
 ///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with
@@ -33,7 +33,8 @@
 ///    `ProducerMemory` and `TransactionWords` add notes, and a `Pipeline` is one card. `RouteNotes`
 ///    say where a client goes, by its `Addresses`. A `ReplicaList` stands at the right.
 ///    `StartNote`, `FailureNote`, `ReturnNote`, `TableNote` and `RemainderNote` write with a
-///    `NoteOnCard`. Their words at records are `BadRecordWords`, `MissedRecords`, `AgeLimit`,
+///    `NoteOnCard`, like `LingeringNote` and `BatchCosts`, which `BatchSigns` switch on.
+///    Their words at records are `BadRecordWords`, `MissedRecords`, `AgeLimit`,
 ///    `TombstoneWords` and `KeyWords` (from `KeyedRecords`). [GroupsSideBySide] can replace the
 ///    brokers: each `GroupColumn` has the `HandoverLanes` of the `Handover` in a `LastChange`
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.event.Event.LingeringBatch;
+import dev.vitrine.ui.log.StoredBatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -41,6 +43,7 @@ import java.util.stream.Stream;
 final class ProducerSignsTest {
     private static final double WIDTH = 1_150;
     private static final double HEIGHT = 440;
+    private static final int RECORD_BYTES = 200;
     private static final List<String> NAMES = List.of("Ann", "Ben", "Cem", "Dora", "Eve");
 
     private final ClusterScript script = new ClusterScript();
@@ -82,10 +85,15 @@ final class ProducerSignsTest {
 
     /// Stores a batch with the records that the shop sent with these numbers.
     private void store(boolean isNumbered, int... numbers) {
+        store(isNumbered, "none", StoredBatch.HEADER_BYTES + RECORD_BYTES * numbers.length, numbers);
+    }
+
+    private void store(boolean isNumbered, String compression, int bytes, int[] numbers) {
         long first = rows.size();
+        RecordRow.Size size = new RecordRow.Size(RECORD_BYTES, numbers.length, bytes, compression);
         for (int number : numbers) {
             RecordId id = new RecordId("shop", number);
-            RecordRow.Place place = new RecordRow.Place(first, isNumbered ? number - 1 : -1);
+            RecordRow.Place place = new RecordRow.Place(first, isNumbered ? number - 1 : -1, size);
             String value = id + " " + NAMES.get(number - 1);
             rows.add(new RecordRow(rows.size(), 0, 0, "–", value, "", "", -1, null, id, place));
         }
@@ -93,6 +101,17 @@ final class ProducerSignsTest {
     }
 
     private void send(int sent, int pending) {
+        send(sent, pending, 0, 0);
+    }
+
+    /// @param lingering how many of the pending records are in a batch that waits for 8 s
+    private void send(int sent, int pending, int lingering, long waitMs) {
+        int bytes = StoredBatch.HEADER_BYTES + RECORD_BYTES * lingering;
+        long now = script.nowMs();
+        List<LingeringBatch> batches =
+                lingering == 0
+                        ? List.of()
+                        : List.of(new LingeringBatch(0, lingering, bytes, now, now + 8_000));
         List<SentRecord> all =
                 Stream.iterate(1, n -> n + 1)
                         .limit(sent)
@@ -107,7 +126,9 @@ final class ProducerSignsTest {
                         sent - pending,
                         0,
                         pending,
-                        all));
+                        all,
+                        batches,
+                        waitMs));
     }
 
     private void fate(long number, long offset, RecordFate.State state) {
@@ -180,6 +201,87 @@ final class ProducerSignsTest {
         assertThat(texts(Sign.BATCH, draw())).isEmpty();
         assertThat(texts(Sign.BATCH)).containsExactly("one batch", "one batch");
         assertThat(texts(Sign.REQUESTS)).containsExactly("in 2 requests");
+    }
+
+    private String card(Drawing drawing) {
+        return drawing.elements().stream()
+                .filter(each -> each.id().equals("client-shop"))
+                .map(each -> each.tip().replace('\n', ' '))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void lingeringRecordsWaitForNoAnswer() {
+        shop(Map.of());
+        send(3, 3, 3, 0);
+        assertThat(card(draw())).contains("3 still in its batch").doesNotContain("answer");
+
+        send(5, 5, 1, 0);
+        assertThat(card(draw())).contains("1 still in its batch", "4 waiting for an answer");
+    }
+
+    @Test
+    void batchFillsInTheProducerAndItsNoteKeepsItsHeight() {
+        shop(Map.of("linger.ms", "8000", "batch.size", "900"));
+        send(2, 0);
+        double height = sign(Sign.LINGERING).bounds().height();
+        assertThat(texts(Sign.LINGERING)).singleElement().asString().contains("empty");
+
+        send(5, 3, 3, 0);
+        assertThat(texts(Sign.LINGERING))
+                .singleElement()
+                .asString()
+                .contains("0.7 kB of 0.9 kB", "Cem, Dora, Eve", "3 records wait for more", "8");
+        assertThat(sign(Sign.LINGERING).bounds().height()).isEqualTo(height);
+        assertThat(card(draw(Sign.LINGERING)))
+                .contains("linger.ms=8000, batch.size=900", "2 sent, 2 stored");
+    }
+
+    private DrawnElement sign(Sign sign) {
+        return draw(sign).elements().stream()
+                .filter(each -> each.value() instanceof SignMeaning it && it.sign() == sign)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void lessonWithoutReferencesShowsBatchesIfAProducerSetsThem() {
+        shop(Map.of("acks", "all", "linger.ms", "8000"));
+        store(true, 1);
+        store(true, 2, 3, 4);
+        send(5, 1, 1, 0);
+
+        Drawing drawing = draw();
+        assertThat(texts(Sign.BATCH, drawing)).containsExactly("one batch of 1", "one batch of 3");
+        assertThat(texts(Sign.LINGERING, drawing)).hasSize(1);
+        assertThat(card(drawing)).contains("linger.ms=8000").doesNotContain("acks");
+    }
+
+    @Test
+    void compressedBatchHasBothSizes() {
+        shop(Map.of("compression.type", "gzip"));
+        store(true, 1, 2);
+        store(true, "gzip", 210, new int[] {3, 4, 5});
+
+        assertThat(texts(Sign.BATCH_BYTES))
+                .containsExactly("0.5 kB, not compressed", "gzip: 0.2 kB instead of 0.7 kB");
+    }
+
+    @Test
+    void costsBeginAgainWithOtherSettings() {
+        shop(Map.of("rate", "10 rec/s"));
+        request();
+        request();
+        send(2, 0, 0, 3);
+        shop(Map.of("rate", "10 rec/s", "linger.ms", "500"));
+        request();
+        send(5, 0, 0, 260);
+
+        assertThat(texts(Sign.BATCH_COSTS))
+                .singleElement()
+                .asString()
+                .contains("requests a second 3.3 was 10", "a record waits 260 ms was 3 ms");
     }
 
     @Test

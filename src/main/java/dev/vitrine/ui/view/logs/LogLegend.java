@@ -1,5 +1,7 @@
 package dev.vitrine.ui.view.logs;
 
+import org.jspecify.annotations.Nullable;
+import dev.vitrine.ui.log.StoredBatch;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.draw.Box;
@@ -38,13 +40,14 @@ record LogLegend(
     private static final double GAP = 16;
     private static final double TEXT_GAP = 5;
 
-    private record Entry(Cell sample, String text) {}
+    /// @param sample null for the bracket of a batch
+    private record Entry(@Nullable Cell sample, String text) {}
 
     /// One line, aligned to the right.
     void draw(double left, double right, double y) {
         List<Entry> fitting = new ArrayList<>();
         double width = 0;
-        for (Entry entry : entries()) {
+        for (Entry entry : entries(true)) {
             double more = width(entry) + (fitting.isEmpty() ? 0 : GAP);
             if (width + more > right - left) {
                 break;
@@ -58,13 +61,13 @@ record LogLegend(
         }
     }
 
-    /// As many lines as necessary.
+    /// As many lines as necessary, for the inspector. Its rows have no brackets.
     ///
     /// @return the lower end
     double wrap(double left, double right, double top, double lineHeight) {
         double x = left;
         double y = top;
-        for (Entry entry : entries()) {
+        for (Entry entry : entries(false)) {
             if (x > left && x + width(entry) > right) {
                 x = left;
                 y += lineHeight;
@@ -79,7 +82,12 @@ record LogLegend(
     private double draw(Entry entry, double x, double y) {
         Box cell = new Box(Math.round(x), Math.round(y - CELL / 2), CELL, CELL);
         LogTrack track = new LogTrack(drawing, palette, cell, window, ground, new Signs());
-        LogDrawing.sample(track, entry.sample);
+        if (entry.sample == null) {
+            drawing.add(
+                    StoredBatch.bracket(cell.x(), cell.right(), y + 2, 4, Tint.of(Ink.TEXT)));
+        } else {
+            LogDrawing.sample(track, entry.sample);
+        }
         return drawing.label(
                 cell.right() + TEXT_GAP, y, entry.text, TextStyle.SMALL, Ink.MUTED, ground);
     }
@@ -88,16 +96,19 @@ record LogLegend(
         return CELL + TEXT_GAP + 1 + drawing.width(entry.text, TextStyle.SMALL);
     }
 
-    private List<Entry> entries() {
+    private List<Entry> entries(boolean withBatches) {
         TreeSet<Integer> epochs = new TreeSet<>();
         Set<RecordState> states = EnumSet.noneOf(RecordState.class);
         Set<TransactionPart> parts = EnumSet.noneOf(TransactionPart.class);
+        boolean hasBatches = false;
         for (Row row : comparison.rows()) {
             LogRow cells = comparison.logRow(row, records);
             if (cells == null) {
                 continue;
             }
-            for (Cell cell : cells.cells(window)) {
+            List<Cell> shown = cells.cells(window);
+            hasBatches |= LogsDrawing.showsBatches(window) && !StoredBatch.of(shown).isEmpty();
+            for (Cell cell : shown) {
                 if (cell.ghost() == null && cell.state() != RecordState.DELETED) {
                     epochs.add(cells.log().epochAt(cell.offset()));
                 }
@@ -113,10 +124,13 @@ record LogLegend(
         }
         for (Entry entry : looks()) {
             Cell sample = entry.sample;
-            if (states.contains(sample.state())
+            if (sample != null && states.contains(sample.state())
                     && (sample.part() == TransactionPart.NONE || parts.contains(sample.part()))) {
                 entries.add(entry);
             }
+        }
+        if (hasBatches && withBatches) {
+            entries.add(new Entry(null, say("one batch")));
         }
         return entries;
     }

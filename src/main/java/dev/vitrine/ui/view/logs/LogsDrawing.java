@@ -1,5 +1,8 @@
 package dev.vitrine.ui.view.logs;
 
+import java.util.List;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.StoredBatch;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -77,6 +80,10 @@ record LogsDrawing(
     /// From this pitch on each cell has its own element.
     private static final double ELEMENT_PITCH = 10;
 
+    /// From the cells to the bracket of their batch.
+    private static final double BRACKET = 5;
+
+    private static final double BRACKET_INSET = 2;
     private static final double SIGN = 15;
     private static final int DIGITS_BRIEF = 3;
     private static final int THOUSAND = 1_000;
@@ -322,6 +329,34 @@ record LogsDrawing(
         return tip.toString();
     }
 
+    /// Whether the cells are wide enough for the bracket of a batch with one record.
+    static boolean showsBatches(OffsetWindow window) {
+        return window.pitch() >= ELEMENT_PITCH;
+    }
+
+    /// The brackets lie in the gap below the cells, unless truncated records do.
+    private void batches(LogRow row, LogTrack track) {
+        List<Cell> cells = row.cells(window);
+        if (cells.stream().anyMatch(cell -> cell.ghost() != null)) {
+            return;
+        }
+        double top = track.box().bottom();
+        double y = top + Math.min(BRACKET, density.gap() - 1.5);
+        for (StoredBatch batch : StoredBatch.of(cells)) {
+            double from = track.cell(batch.from()).x() + BRACKET_INSET;
+            double to = track.cell(batch.to() - 1).right() - BRACKET_INSET;
+            drawing.add(StoredBatch.bracket(from, to, y, y - top - 1, Tint.of(Ink.TEXT)));
+            drawing.add(
+                    new DrawnElement(
+                            row.id("batch") + "-" + batch.from(),
+                            DrawnElement.Role.SIGN,
+                            batch.tip(),
+                            "",
+                            batch.tip(),
+                            new Box(from, top, to - from, density.gap())));
+        }
+    }
+
     private void log(LogRow row, double top) {
         Box box = new Box(window.x(), top, window.right() - window.x(), cellHeight);
         LogTrack track = new LogTrack(drawing, input.palette(), box, window, ground, new Signs());
@@ -329,6 +364,9 @@ record LogsDrawing(
         drawn.draw(input.highlight());
         if (!brief() && window.pitch() >= ELEMENT_PITCH) {
             drawn.eachCell(new CellElements(drawing, row, fates)::add);
+        }
+        if (!brief() && showsBatches(window)) {
+            batches(row, track);
         }
         LogLabels labels = new LogLabels(row, track);
         if (density == Density.ROOMY) {

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.view.why;
 
+import dev.vitrine.workload.BatchSettings;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.view.why.PartitionWaits.reason;
 
@@ -106,6 +107,15 @@ record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitio
     /// Why records are still on the way, although nothing stops them.
     private List<Wait> slow(ClientView producer) {
         List<Wait> causes = new ArrayList<>();
+        long lingering = producer.delivery().batching().lingeringRecords();
+        if (lingering > 0 && new BatchSettings(producer.settings()).lingerMs() > 0) {
+            String text =
+                    say(
+                            "%s {record waits|records wait} in the producer until the batch is full"
+                                    + " or linger.ms is over",
+                            NumberFormats.grouped(lingering));
+            causes.add(reason(text, "", List.of()));
+        }
         for (PartitionView partition : written(producer)) {
             int leader = partition.leader();
             causes.addAll(

@@ -1,0 +1,72 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.BatchSettings;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// Decides which signs of batching the stage shows. They take much room, so a lesson has them only
+/// where batches are its subject.
+record BatchSigns(StageContent content) {
+    private static final Set<Sign> SIGNS =
+            EnumSet.of(Sign.BATCH_SETTINGS, Sign.LINGERING, Sign.BATCH_COSTS, Sign.BATCH_BYTES);
+
+    /// A batch that waits so long is there long enough to be read.
+    private static final long READABLE_MS = 1_000;
+
+    /// Whether a text refers to one of the signs. In a lesson without references the settings of
+    /// the producers tell.
+    boolean areTheSubject() {
+        StageOptions options = content.options();
+        if (!options.isLesson()) {
+            return false;
+        }
+        if (content.hasNeeds() || !options.references().isEmpty()) {
+            return options.references().stream().anyMatch(each -> SIGNS.contains(each.sign()));
+        }
+        return options.explains(Term.BATCH)
+                && settings().stream().anyMatch(each -> !each.texts().isEmpty());
+    }
+
+    /// Whether the cards have the settings: also where only they tell producers apart.
+    boolean showsSettings() {
+        StageOptions options = content.options();
+        return areTheSubject()
+                || (options.explains(Term.LINGERING)
+                        && settings().stream().map(BatchSettings::texts).distinct().count() > 1);
+    }
+
+    boolean showsLingering(ClientView producer, boolean hasRoom) {
+        if (!producer.inApp()) {
+            return false;
+        }
+        return refersTo(Sign.LINGERING, producer)
+                || (hasRoom
+                        && content.options().references().isEmpty()
+                        && areTheSubject()
+                        && new BatchSettings(producer.settings()).lingerMs() >= READABLE_MS);
+    }
+
+    boolean refersTo(Sign sign, ClientView producer) {
+        return content.options().refersTo(sign, new Subject.OfClient(producer.name()));
+    }
+
+    /// Whether stored batches have bars for their sizes.
+    boolean showsBytes() {
+        return content.options().references().stream()
+                        .anyMatch(each -> each.sign() == Sign.BATCH_BYTES)
+                || (areTheSubject() && settings().stream().anyMatch(BatchSettings::compresses));
+    }
+
+    private List<BatchSettings> settings() {
+        return content.left().stream()
+                .filter(each -> each.inApp() && each.produces())
+                .map(each -> new BatchSettings(each.settings()))
+                .toList();
+    }
+}
