@@ -150,8 +150,10 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
         if (texts.isEmpty()) {
             new BatchBytes(lines, batch, ink).draw(span, meaning(batch, ink).about());
         }
+        // Where each batch has a bracket, the words of neighbours must not run together.
+        double room = cellsOfIt.width() - (new BatchSigns(content).areTheSubject() ? AIR : 0);
         texts.stream()
-                .filter(text -> drawing.width(text, TextStyle.STRONG) <= cellsOfIt.width())
+                .filter(text -> drawing.width(text, TextStyle.STRONG) <= room)
                 .findFirst()
                 .ifPresent(text ->
                         drawing.labelCentred(

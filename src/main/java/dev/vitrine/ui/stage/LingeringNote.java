@@ -101,7 +101,7 @@ record LingeringNote(NoteOnCard note, Ink ink) {
     }
 
     private static String running(long ms) {
-        return ms < SECOND_MS ? ms + " ms" : NumberFormats.duration(ms);
+        return ms < SECOND_MS ? say("%s ms", ms) : NumberFormats.duration(ms);
     }
 
     /// `200 ms`, `1.5 s`, `8 s`

@@ -139,7 +139,7 @@ final class LessonWriterTest {
                         new Action.Configure(
                                 new Owner.Group("tills"), "consumer.session.timeout.ms", "9"),
                         new Action.Configure(new Owner.Broker(4), "log.retention.ms", null),
-                        new Action.Configure(new Owner.Producer("till"), "linger.ms", "50"),
+                        new Action.Configure(new Owner.Producer("shop"), "linger.ms", "50"),
                         new Action.Configure(new Owner.AllBrokers(), "log.retention.ms", "7"),
                         Action.of(new Fault.Kill(4, true)),
                         Action.of(new TimeCommand.SlowDown(20)));
