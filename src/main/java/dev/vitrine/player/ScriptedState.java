@@ -1,6 +1,5 @@
 package dev.vitrine.player;
 
-import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Links;
 import dev.vitrine.lesson.Action;
@@ -11,6 +10,7 @@ import dev.vitrine.player.Difference.Kind;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.Workload;
 
 import org.jspecify.annotations.Nullable;

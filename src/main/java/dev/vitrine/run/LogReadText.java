@@ -71,7 +71,14 @@ public final class LogReadText {
                 record.producerId(),
                 record.control() ? control(record.key()) : null,
                 id,
-                new RecordRow.Place(record.batch().firstOffset(), record.sequence(), new RecordRow.Size(record.size(), record.batch().records(), record.batch().size(), record.batch().compression())));
+                new RecordRow.Place(
+                        record.batch().firstOffset(),
+                        record.sequence(),
+                        new RecordRow.Size(
+                                record.size(),
+                                record.batch().records(),
+                                record.batch().size(),
+                                record.batch().compression())));
     }
 
     private static String key(LoggedRecord record, boolean isFromOutside) {

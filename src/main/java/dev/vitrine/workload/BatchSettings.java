@@ -39,7 +39,12 @@ public record BatchSettings(Map<String, String> all) {
     }
 
     public boolean compresses() {
-        return !all.getOrDefault(COMPRESSION, UNCOMPRESSED).equals(UNCOMPRESSED);
+        return compresses(all.getOrDefault(COMPRESSION, UNCOMPRESSED));
+    }
+
+    /// @param type a value of `compression.type`
+    public static boolean compresses(String type) {
+        return !type.equals(UNCOMPRESSED);
     }
 
     private long number(String name, long otherwise) {

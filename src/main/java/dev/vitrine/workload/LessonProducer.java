@@ -1,8 +1,8 @@
 package dev.vitrine.workload;
 
-import dev.vitrine.event.Event.LingeringBatch;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
+import dev.vitrine.event.Event.LingeringBatch;
 import dev.vitrine.event.Reason;
 
 import org.apache.kafka.clients.producer.Producer;
@@ -530,7 +530,8 @@ public final class LessonProducer {
         return texts.isEmpty() ? null : texts.get((int) (planned % texts.size()));
     }
 
-    private void completed(RecordId id, long sentAtMs, RecordMetadata metadata, @Nullable Exception failure) {
+    private void completed(
+            RecordId id, long sentAtMs, RecordMetadata metadata, @Nullable Exception failure) {
         if (failure == null) {
             knowsTopic = true;
             batches.acknowledgedAfter(clock.nowMs() - sentAtMs);
@@ -557,7 +558,12 @@ public final class LessonProducer {
     private void emit(Ledger.Produced totals, List<LingeringBatch> lingering) {
         events.accept(
                 progressed(
-                        plan.name(), totals, clock.nowMs(), newest.take(), lingering, batches.waitMs()));
+                        plan.name(),
+                        totals,
+                        clock.nowMs(),
+                        newest.take(),
+                        lingering,
+                        batches.waitMs()));
     }
 
     static Event progressed(

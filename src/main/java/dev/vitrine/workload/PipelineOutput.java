@@ -156,7 +156,9 @@ final class PipelineOutput {
         if (!now.equals(reported)) {
             reported = now;
             pause.begin();
-            events.accept(LessonProducer.progressed(plan.name(), now, clock.nowMs(), List.of(), List.of(), 0));
+            events.accept(
+                    LessonProducer.progressed(
+                            plan.name(), now, clock.nowMs(), List.of(), List.of(), 0));
         }
     }
 

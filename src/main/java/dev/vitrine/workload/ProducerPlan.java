@@ -1,13 +1,13 @@
 package dev.vitrine.workload;
 
-import java.util.TreeSet;
-import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The configuration of a lesson's producer.
 ///

@@ -43,7 +43,9 @@ public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before
             acknowledgedBefore = earlier.acknowledged;
             acknowledged = earlier.acknowledged;
             Batching was = earlier.view;
-            view = new Batching(List.of(), Costs.NONE, was.costs.isKnown() ? was.costs : was.before);
+            view =
+                    new Batching(
+                            List.of(), Costs.NONE, was.costs.isKnown() ? was.costs : was.before);
         }
 
         void requested(Event.RequestReceived produce) {
@@ -55,7 +57,9 @@ public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before
             Costs costs = view.costs;
             if (event.acknowledged() > acknowledged) {
                 acknowledged = event.acknowledged();
-                costs = new Costs(acknowledged - acknowledgedBefore, requests, bytes, event.waitMs());
+                costs =
+                        new Costs(
+                                acknowledged - acknowledgedBefore, requests, bytes, event.waitMs());
             }
             view = new Batching(event.lingering(), costs, view.before);
         }

@@ -361,7 +361,7 @@ public final class DeliveriesFold implements Copyable {
                                 List.copyOf(first),
                                 List.copyOf(newest.values()),
                                 failed > failedBefore,
- batching.view());
+                                batching.view());
                 view = made;
             }
             return made;

@@ -23,7 +23,8 @@ public record Delivery(
         List<SentRecord> newest,
         boolean hasFailed,
         Batching batching) {
-    public static final Delivery NONE = new Delivery(List.of(), 0, List.of(), List.of(), false, Batching.NONE);
+    public static final Delivery NONE =
+            new Delivery(List.of(), 0, List.of(), List.of(), false, Batching.NONE);
 
     public enum Result {
         /// The broker has the request, and has not answered yet.

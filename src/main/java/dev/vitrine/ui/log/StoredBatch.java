@@ -23,7 +23,8 @@ public record StoredBatch(long first, RecordRow.Size size, long from, long to, l
 
     private static final double PEN = 1.5;
 
-    private static final RecordRow.Size UNKNOWN = new RecordRow.Size(0, 0, 0, BatchSettings.UNCOMPRESSED);
+    private static final RecordRow.Size UNKNOWN =
+            new RecordRow.Size(0, 0, 0, BatchSettings.UNCOMPRESSED);
 
     /// Truncated records, markers and unknown records belong to none.
     public static List<StoredBatch> of(List<Cell> cells) {
@@ -66,7 +67,7 @@ public record StoredBatch(long first, RecordRow.Size size, long from, long to, l
     }
 
     public boolean isCompressed() {
-        return !size.compression().equals(BatchSettings.UNCOMPRESSED);
+        return BatchSettings.compresses(size.compression());
     }
 
     /// Its size without compression. Records without a cell count like the others.

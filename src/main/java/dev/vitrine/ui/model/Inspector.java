@@ -1,6 +1,5 @@
 package dev.vitrine.ui.model;
 
-import dev.vitrine.workload.BatchSettings;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.Event;
@@ -24,6 +23,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.model.Inspection.Detail;
 import dev.vitrine.ui.model.Inspection.Table;
+import dev.vitrine.workload.BatchSettings;
 
 import org.jspecify.annotations.Nullable;
 

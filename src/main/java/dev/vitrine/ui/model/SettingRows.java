@@ -1,8 +1,8 @@
 package dev.vitrine.ui.model;
 
-import dev.vitrine.workload.BatchSettings;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.Administrator.Setting;
+import dev.vitrine.workload.BatchSettings;
 
 import java.util.ArrayList;
 import java.util.List;

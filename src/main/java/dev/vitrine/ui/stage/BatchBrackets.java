@@ -1,6 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.ui.log.StoredBatch;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
@@ -13,16 +12,14 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordText;
+import dev.vitrine.ui.log.StoredBatch;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.workload.RecordId;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +63,10 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
     /// The longest first.
     private static List<String> counts(StoredBatch batch) {
         String records = grouped(batch.records());
+        // Below fewer cells a bare number would look wrong.
+        String least = batch.records() == batch.to() - batch.from() ? records : "…";
         return List.of(
-                say("one batch of %s", records), say("batch of %s", records), say("batch"), records);
+                say("one batch of %s", records), say("batch of %s", records), say("batch"), least);
     }
 
     private boolean isWanted(StoredBatch batch) {

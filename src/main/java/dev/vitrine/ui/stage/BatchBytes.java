@@ -28,7 +28,8 @@ record BatchBytes(SignLines lines, StoredBatch batch, Ink ink) {
     void draw(Box span, List<Subject> about) {
         DrawingBuilder drawing = lines.drawing();
         Box whole = new Box(span.x(), span.y() + AIR, span.width(), span.height() - 1);
-        double share = Math.min(1, (double) batch.size().batchBytes() / Math.max(1, batch.plainBytes()));
+        double share =
+                Math.min(1, (double) batch.size().batchBytes() / Math.max(1, batch.plainBytes()));
         double width = Math.max(2, Math.round(whole.width() * share));
         Box filled = new Box(whole.x(), whole.y(), width, whole.height());
         Tint on = lines.track().on();

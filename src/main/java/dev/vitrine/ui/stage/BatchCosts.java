@@ -60,7 +60,10 @@ record BatchCosts(NoteOnCard note, Ink ink, double rate) {
     private List<CardPart> figures(Batching batching) {
         return List.of(
                 figure(batching, say("requests a second"), this::requestRate),
-                figure(batching, say("bytes a record"), its -> grouped(its.bytes() / its.records())),
+                figure(
+                        batching,
+                        say("bytes a record"),
+                        its -> grouped(its.bytes() / its.records())),
                 figure(batching, say("a record waits"), its -> LingeringNote.length(its.waitMs())));
     }
 

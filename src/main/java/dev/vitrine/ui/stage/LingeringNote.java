@@ -111,7 +111,10 @@ record LingeringNote(NoteOnCard note, Ink ink) {
 
     private Places places(LingeringBatch batch) {
         int fitting = (int) Math.max(2, room(CardNote.inner(note.width())) / PITCH_MIN);
-        long each = Math.max(1, (batch.bytes() - StoredBatch.HEADER_BYTES) / Math.max(1, batch.records()));
+        long each =
+                Math.max(
+                        1,
+                        (batch.bytes() - StoredBatch.HEADER_BYTES) / Math.max(1, batch.records()));
         long free = Math.max(0, (size() - batch.bytes()) / each);
         boolean fitsWhole = batch.records() + free <= fitting;
         // Otherwise one open place stands for all free ones.
@@ -170,14 +173,16 @@ record LingeringNote(NoteOnCard note, Ink ink) {
             Box frame = new Box(area.x(), area.y() + AIR, width + GAP, CELL + 2 * GAP);
             Tint card = Tint.of(Ink.CARD);
             drawing.add(
-                    new Shape.Plate(frame, RADIUS + GAP, card, Tint.of(ink), PEN, Shape.Dash.SOLID));
+                    new Shape.Plate(
+                            frame, RADIUS + GAP, card, Tint.of(ink), PEN, Shape.Dash.SOLID));
             double x = frame.x() + GAP;
             for (String text : cells) {
                 record(drawing, new Box(x, frame.y() + GAP, pitch - GAP, CELL), text);
                 x += pitch;
             }
             double free = areExact ? pitch : frame.right() - x;
-            int places = areExact ? count - cells.size() : cells.size() < Math.max(1, count) ? 1 : 0;
+            int places =
+                    areExact ? count - cells.size() : cells.size() < Math.max(1, count) ? 1 : 0;
             for (int i = 0; i < places; i++) {
                 Box box = new Box(x + i * free, frame.y() + GAP, free - GAP, CELL);
                 drawing.add(

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.workload.BatchSettings;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -15,6 +14,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.BatchSettings;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.workload.BatchSettings;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
@@ -15,6 +14,7 @@ import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.BatchSettings;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -33,10 +33,10 @@
 ///    `ProducerMemory` and `TransactionWords` add notes, and a `Pipeline` is one card. `RouteNotes`
 ///    say where a client goes, by its `Addresses`. A `ReplicaList` stands at the right.
 ///    `StartNote`, `FailureNote`, `ReturnNote`, `TableNote` and `RemainderNote` write with a
-///    `NoteOnCard`, like `LingeringNote` and `BatchCosts`, which `BatchSigns` switch on.
-///    Their words at records are `BadRecordWords`, `MissedRecords`, `AgeLimit`,
-///    `TombstoneWords` and `KeyWords` (from `KeyedRecords`). [GroupsSideBySide] can replace the
-///    brokers: each `GroupColumn` has the `HandoverLanes` of the `Handover` in a `LastChange`
+///    `NoteOnCard`, like `LingeringNote` and `BatchCosts`, which `BatchSigns` switch on. Their
+///    words at records are `BadRecordWords`, `MissedRecords`, `AgeLimit`, `TombstoneWords` and
+///    `KeyWords` (from `KeyedRecords`). [GroupsSideBySide] can replace the brokers: each
+///    `GroupColumn` has the `HandoverLanes` of the `Handover` in a `LastChange`
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`
 ///    moves the records, and `LineSigns` shows barriers and answers

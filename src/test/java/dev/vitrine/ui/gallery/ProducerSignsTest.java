@@ -1,10 +1,9 @@
 package dev.vitrine.ui.gallery;
 
-import dev.vitrine.event.Event.LingeringBatch;
-import dev.vitrine.ui.log.StoredBatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.event.Event.LingeringBatch;
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.event.Event.SentRecord;
 import dev.vitrine.event.Reason;
@@ -21,6 +20,7 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.StoredBatch;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
@@ -85,7 +85,11 @@ final class ProducerSignsTest {
 
     /// Stores a batch with the records that the shop sent with these numbers.
     private void store(boolean isNumbered, int... numbers) {
-        store(isNumbered, "none", StoredBatch.HEADER_BYTES + RECORD_BYTES * numbers.length, numbers);
+        store(
+                isNumbered,
+                "none",
+                StoredBatch.HEADER_BYTES + RECORD_BYTES * numbers.length,
+                numbers);
     }
 
     private void store(boolean isNumbered, String compression, int bytes, int[] numbers) {

@@ -1,7 +1,5 @@
 package dev.vitrine.ui.view.logs;
 
-import org.jspecify.annotations.Nullable;
-import dev.vitrine.ui.log.StoredBatch;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.ui.draw.Box;
@@ -15,11 +13,14 @@ import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.RecordState;
 import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.log.StoredBatch;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -83,8 +84,7 @@ record LogLegend(
         Box cell = new Box(Math.round(x), Math.round(y - CELL / 2), CELL, CELL);
         LogTrack track = new LogTrack(drawing, palette, cell, window, ground, new Signs());
         if (entry.sample == null) {
-            drawing.add(
-                    StoredBatch.bracket(cell.x(), cell.right(), y + 2, 4, Tint.of(Ink.TEXT)));
+            drawing.add(StoredBatch.bracket(cell.x(), cell.right(), y + 2, 4, Tint.of(Ink.TEXT)));
         } else {
             LogDrawing.sample(track, entry.sample);
         }
@@ -124,7 +124,8 @@ record LogLegend(
         }
         for (Entry entry : looks()) {
             Cell sample = entry.sample;
-            if (sample != null && states.contains(sample.state())
+            if (sample != null
+                    && states.contains(sample.state())
                     && (sample.part() == TransactionPart.NONE || parts.contains(sample.part()))) {
                 entries.add(entry);
             }

@@ -1,8 +1,5 @@
 package dev.vitrine.ui.view.logs;
 
-import java.util.List;
-import dev.vitrine.ui.log.Cell;
-import dev.vitrine.ui.log.StoredBatch;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.event.TopicPartition;
@@ -16,6 +13,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.LogLabels;
 import dev.vitrine.ui.log.LogRow;
@@ -23,11 +21,14 @@ import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.log.StoredBatch;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.view.logs.ReplicaComparison.Row;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// Draws the logs of a partition one below the other, with offsets above and the names of special
 /// offsets below.

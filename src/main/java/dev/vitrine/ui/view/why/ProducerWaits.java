@@ -1,6 +1,5 @@
 package dev.vitrine.ui.view.why;
 
-import dev.vitrine.workload.BatchSettings;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.view.why.PartitionWaits.reason;
 
@@ -15,6 +14,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.view.why.Wait.State;
+import dev.vitrine.workload.BatchSettings;
 
 import java.util.ArrayList;
 import java.util.List;
