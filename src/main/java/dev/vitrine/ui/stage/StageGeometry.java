@@ -170,7 +170,7 @@ record StageGeometry(
             gapRight = Math.min(gapRight, NARROW_GAP);
         }
         if (load.sides().hasBatches()) {
-            left = Math.max(left, Math.round(Math.min(BATCHES, width * BATCHES_SHARE)));
+            left = Math.max(left, Math.rint(Math.min(BATCHES, width * BATCHES_SHARE)));
         }
         if (!load.sides().hasLeft()) {
             left = 0;
