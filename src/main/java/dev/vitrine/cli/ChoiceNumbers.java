@@ -54,15 +54,7 @@ final class ChoiceNumbers {
     /// The answer with the number of its choice, if that is known.
     Entry complete(Entry answer) {
         Integer choice = answer.hasChoice() ? null : numbers.get(textOf(answer));
-        return choice == null
-                ? answer
-                : new Entry(
-                        answer.lesson(),
-                        answer.step(),
-                        answer.question(),
-                        answer.answer(),
-                        choice,
-                        answer.isRight());
+        return choice == null ? answer : answer.withChoice(choice);
     }
 
     private static Text textOf(Entry answer) {

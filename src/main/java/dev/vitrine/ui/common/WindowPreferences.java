@@ -1,8 +1,6 @@
 package dev.vitrine.ui.common;
 
-import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.live.OperatingSystem;
-import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.stage.ZoomLevel;
 
@@ -16,10 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The window's stored preferences, in a small text file that users can read and delete:
 /// `vitrine/window.properties` in the system's folder for settings. Changes are stored at once. All
@@ -52,17 +47,6 @@ public final class WindowPreferences {
     static final double WIDTH = 1_440;
     static final double HEIGHT = 900;
     private static final String AUTOMATIC = "auto";
-    private static final Pattern PROGRESS = Pattern.compile("(\\d{1,3})/(\\d{1,3})( done)?");
-
-    private static final Pattern ANSWER = Pattern.compile("answer\\.(.+)\\.(\\d+\\.\\d+)");
-
-    /// The number of a chosen answer has a key of its own, so that older versions read the answer.
-    private static final String CHOICE = "choice.";
-
-    private static final String RIGHT = "right";
-
-    /// Right or wrong, the question, and the answer.
-    private static final int ANSWER_PARTS = 3;
 
     /// The user's own lessons that are listed.
     static final int OWN_LESSONS_MAX = 5;
@@ -227,34 +211,30 @@ public final class WindowPreferences {
         set("drawer", Long.toString(Math.round(height)));
     }
 
-    /// The user's progress in a lesson.
-    ///
-    /// @param lesson its id, or the path of the user's own file
-    public Progress progress(String lesson) {
-        return progress(kept, lesson);
+    /// What the student has done in Vitrine's course.
+    public StudentWork work() {
+        return work("");
     }
 
-    private static Progress progress(Properties all, String lesson) {
-        Matcher found = PROGRESS.matcher(all.getProperty("lesson." + lesson, ""));
-        return found.matches()
-                ? new Progress(
-                        Integer.parseInt(found.group(1)),
-                        Integer.parseInt(found.group(2)),
-                        found.group(3) != null)
-                : Progress.NONE;
+    /// @param course the id of a teacher's course; empty for Vitrine's
+    public StudentWork work(String course) {
+        return new StudentWork(course, kept, this::change);
     }
 
-    /// Adds progress. What was reached before, also in another window, remains.
-    public void progress(String lesson, Progress progress) {
-        String key = "lesson." + lesson;
-        change(
-                key,
-                all -> {
-                    Progress best = progress(all, lesson).and(progress);
-                    all.setProperty(
-                            key,
-                            best.chapter() + "/" + best.chapters() + (best.done() ? " done" : ""));
-                });
+    /// The folder or file of the teacher's course that was open last.
+    public Optional<Path> course() {
+        return Optional.of(kept.getProperty("course", ""))
+                .filter(path -> !path.isEmpty())
+                .map(Path::of);
+    }
+
+    /// @param source null for Vitrine's course
+    public void course(@Nullable Path source) {
+        if (source == null) {
+            change("course", all -> all.remove("course"));
+        } else {
+            set("course", source.toString());
+        }
     }
 
     /// The command that the user has typed for an exercise; empty for none.
@@ -277,63 +257,16 @@ public final class WindowPreferences {
         set("folder." + exercise, folder);
     }
 
-    /// What the user predicted in all lessons.
-    public List<AnswerSheet.Entry> answers() {
-        List<AnswerSheet.Entry> found = new ArrayList<>();
-        for (String key : new TreeSet<>(kept.stringPropertyNames())) {
-            Matcher place = ANSWER.matcher(key);
-            String[] parts = kept.getProperty(key).split("\t", ANSWER_PARTS);
-            if (place.matches() && parts.length == ANSWER_PARTS) {
-                found.add(
-                        new AnswerSheet.Entry(
-                                place.group(1),
-                                place.group(2),
-                                parts[1],
-                                parts[2],
-                                (int)
-                                        number(
-                                                CHOICE + key,
-                                                1,
-                                                Integer.MAX_VALUE,
-                                                AnswerSheet.Entry.NO_CHOICE),
-                                parts[0].equals(RIGHT)));
-            }
-        }
-        return found;
+    /// Deletes the commands of all exercises: they start the programs of the student before.
+    public void forgetCommands() {
+        change("commands", all -> remove(all, List.of("command.", "folder.")));
     }
 
-    /// Keeps the first answer to each question: later the user knows the right one.
-    public void answer(AnswerSheet.Entry answer) {
-        String key = "answer." + answer.lesson() + "." + answer.step();
-        String value =
-                String.join(
-                        "\t",
-                        answer.isRight() ? RIGHT : "wrong",
-                        answer.question().replace('\t', ' '),
-                        answer.answer());
-        change(
-                key,
-                all -> {
-                    if (all.putIfAbsent(key, value) != null) {
-                        return;
-                    }
-                    if (answer.hasChoice()) {
-                        all.setProperty(CHOICE + key, Integer.toString(answer.choice()));
-                    } else {
-                        all.remove(CHOICE + key);
-                    }
-                });
-    }
-
-    /// Deletes all answers, for another student.
-    public void forgetAnswers() {
-        change(
-                "answers",
-                all ->
-                        all.stringPropertyNames().stream()
-                                .filter(key ->
-                                        ANSWER.matcher(key).matches() || key.startsWith(CHOICE))
-                                .forEach(all::remove));
+    /// Removes the keys that begin with one of the texts.
+    static void remove(Properties all, List<String> starts) {
+        all.stringPropertyNames().stream()
+                .filter(key -> starts.stream().anyMatch(key::startsWith))
+                .forEach(all::remove);
     }
 
     /// The user's own lessons, last opened first.

@@ -13,6 +13,7 @@ import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.common.StudentWork;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue.Entry;
@@ -92,7 +93,7 @@ public final class Lessons {
         model.answerProperty()
                 .subscribe(answer -> {
                     if (answer != null) {
-                        preferences.answer(answer);
+                        work().answer(answer);
                         answersOfRun.add(answer);
                     }
                 });
@@ -193,12 +194,16 @@ public final class Lessons {
         Catalogue all = found;
         for (Part part : found.parts()) {
             for (Entry id : part.lessons()) {
-                Progress kept = preferences.progress(name(id.file()));
+                Progress kept = work().progress(name(id.file()));
                 all = all.with(id.file(), kept.and(id.progress()));
             }
         }
         catalogue.set(all);
         showWelcome(model.welcomeProperty().get() != null);
+    }
+
+    private StudentWork work() {
+        return preferences.work();
     }
 
     /// The key of a lesson in the preferences.
@@ -306,10 +311,9 @@ public final class Lessons {
             return;
         }
         Progress now =
-                preferences
-                        .progress(name(file))
+                work().progress(name(file))
                         .and(new Progress(chapter, model.chapters().size(), done));
-        preferences.progress(name(file), now);
+        work().progress(name(file), now);
         Catalogue all = catalogue.get();
         if (all != null) {
             catalogue.set(all.with(file, now));
@@ -319,10 +323,10 @@ public final class Lessons {
 
     /// Stores how many tests of an exercise a program has passed, if that is the best result.
     public void keepTests(Path file, int passed, int tests) {
-        preferences.progress(name(file), new Progress(passed, tests, passed == tests));
+        work().progress(name(file), new Progress(passed, tests, passed == tests));
         Catalogue all = catalogue.get();
         if (all != null) {
-            catalogue.set(all.with(file, preferences.progress(name(file))));
+            catalogue.set(all.with(file, work().progress(name(file))));
         }
     }
 
@@ -335,16 +339,16 @@ public final class Lessons {
 
     /// The first answer to each question of all lessons.
     public List<AnswerSheet.Entry> firstAnswers() {
-        return preferences.answers();
+        return work().answers();
     }
 
     /// Deletes the stored answers, because another student uses the computer.
     ///
     /// @param keepsRun whether the answers since the lesson last started are the new student's
     public void forgetAnswers(boolean keepsRun) {
-        preferences.forgetAnswers();
+        work().forget();
         if (keepsRun) {
-            answersOfRun.forEach(preferences::answer);
+            answersOfRun.forEach(work()::answer);
         }
     }
 

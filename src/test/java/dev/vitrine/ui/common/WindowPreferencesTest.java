@@ -19,6 +19,7 @@ import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -62,11 +63,11 @@ final class WindowPreferencesTest {
         WindowPreferences preferences = WindowPreferences.in(file);
         var first = new AnswerSheet.Entry("same-key", "1.2", "How many\tare left?", "3", false);
         var again = new AnswerSheet.Entry("same-key", "1.2", "How many are left?", "1", true);
-        preferences.answer(first);
-        preferences.answer(again);
+        preferences.work().answer(first);
+        preferences.work().answer(again);
         preferences.save();
 
-        assertThat(WindowPreferences.in(file).answers())
+        assertThat(WindowPreferences.in(file).work().answers())
                 .containsExactly(
                         new AnswerSheet.Entry("same-key", "1.2", "How many are left?", "3", false));
     }
@@ -75,10 +76,10 @@ final class WindowPreferencesTest {
     void remembersHowFarOneCameAndOnesOwnLessonsTheLastFirst() {
         Path file = folder.resolve("window.properties");
         WindowPreferences preferences = WindowPreferences.in(file);
-        assertThat(preferences.progress("epochs")).isEqualTo(Progress.NONE);
+        assertThat(preferences.work().progress("epochs")).isEqualTo(Progress.NONE);
         assertThat(preferences.language()).isEmpty();
-        preferences.progress("epochs", new Progress(2, 3, false));
-        preferences.progress("first-record", new Progress(2, 2, true));
+        preferences.work().progress("epochs", new Progress(2, 3, false));
+        preferences.work().progress("first-record", new Progress(2, 2, true));
         preferences.language("de");
         for (int i = 0; i <= WindowPreferences.OWN_LESSONS_MAX; i++) {
             preferences.ownLesson(folder.resolve(i + ".json"));
@@ -87,8 +88,8 @@ final class WindowPreferencesTest {
         preferences.save();
 
         WindowPreferences replay = WindowPreferences.in(file);
-        assertThat(replay.progress("epochs")).isEqualTo(new Progress(2, 3, false));
-        assertThat(replay.progress("first-record").done()).isTrue();
+        assertThat(replay.work().progress("epochs")).isEqualTo(new Progress(2, 3, false));
+        assertThat(replay.work().progress("first-record").done()).isTrue();
         assertThat(replay.language()).contains("de");
         assertThat(replay.ownLessons())
                 .extracting(path -> path.getFileName().toString())
@@ -102,7 +103,7 @@ final class WindowPreferencesTest {
         Path file = Files.copy(released, folder.resolve("window.properties"));
         WindowPreferences preferences = WindowPreferences.in(file);
         assertThat(preferences.look()).isEqualTo(WindowPreferences.Look.DARK);
-        assertThat(preferences.progress("retention")).isEqualTo(new Progress(1, 2, false));
+        assertThat(preferences.work().progress("retention")).isEqualTo(new Progress(1, 2, false));
         assertThat(preferences.ownLessons())
                 .containsExactly(Path.of("/home/user/lessons/my-lesson.json"));
         assertThat(preferences.isOpen("right")).isTrue();
@@ -146,14 +147,14 @@ final class WindowPreferencesTest {
         Path file = folder.resolve("window.properties");
         List<Runnable> tasks = new ArrayList<>();
         WindowPreferences preferences = writing(file, tasks);
-        preferences.progress("epochs", new Progress(2, 3, false));
+        preferences.work().progress("epochs", new Progress(2, 3, false));
         preferences.look(WindowPreferences.Look.LIGHT);
         preferences.ownLesson(folder.resolve("mine.json"));
         assertThat(tasks).hasSize(1);
         tasks.removeFirst().run();
 
         WindowPreferences afterKill = WindowPreferences.in(file);
-        assertThat(afterKill.progress("epochs")).isEqualTo(new Progress(2, 3, false));
+        assertThat(afterKill.work().progress("epochs")).isEqualTo(new Progress(2, 3, false));
         assertThat(afterKill.look()).isEqualTo(WindowPreferences.Look.LIGHT);
         assertThat(afterKill.ownLessons()).containsExactly(folder.resolve("mine.json"));
 
@@ -168,14 +169,14 @@ final class WindowPreferencesTest {
         Path file = folder.resolve("window.properties");
         try (WatchService changes = folder.getFileSystem().newWatchService()) {
             folder.register(changes, StandardWatchEventKinds.ENTRY_CREATE);
-            WindowPreferences.in(file).progress("epochs", new Progress(1, 3, false));
+            WindowPreferences.in(file).work().progress("epochs", new Progress(1, 3, false));
             while (!Files.exists(file)) {
                 WatchKey key = changes.poll(60, TimeUnit.SECONDS);
                 assertThat(key).as("a new file within a minute").isNotNull();
                 key.reset();
             }
         }
-        assertThat(WindowPreferences.in(file).progress("epochs").chapter()).isEqualTo(1);
+        assertThat(WindowPreferences.in(file).work().progress("epochs").chapter()).isEqualTo(1);
     }
 
     @Test
@@ -183,20 +184,20 @@ final class WindowPreferencesTest {
         Path file = folder.resolve("window.properties");
         WindowPreferences one = WindowPreferences.in(file);
         WindowPreferences other = WindowPreferences.in(file);
-        one.progress("epochs", new Progress(3, 3, true));
-        one.progress("retention", new Progress(1, 2, false));
+        one.work().progress("epochs", new Progress(3, 3, true));
+        one.work().progress("retention", new Progress(1, 2, false));
         one.ownLesson(folder.resolve("one.json"));
         one.look(WindowPreferences.Look.LIGHT);
-        other.progress("epochs", new Progress(1, 3, false));
-        other.progress("quorum", new Progress(1, 4, false));
+        other.work().progress("epochs", new Progress(1, 3, false));
+        other.work().progress("quorum", new Progress(1, 4, false));
         other.ownLesson(folder.resolve("other.json"));
         one.save();
         other.save();
 
         WindowPreferences both = WindowPreferences.in(file);
-        assertThat(both.progress("epochs")).isEqualTo(new Progress(3, 3, true));
-        assertThat(both.progress("retention")).isEqualTo(new Progress(1, 2, false));
-        assertThat(both.progress("quorum")).isEqualTo(new Progress(1, 4, false));
+        assertThat(both.work().progress("epochs")).isEqualTo(new Progress(3, 3, true));
+        assertThat(both.work().progress("retention")).isEqualTo(new Progress(1, 2, false));
+        assertThat(both.work().progress("quorum")).isEqualTo(new Progress(1, 4, false));
         assertThat(both.look()).isEqualTo(WindowPreferences.Look.LIGHT);
         assertThat(both.ownLessons())
                 .containsExactly(folder.resolve("other.json"), folder.resolve("one.json"));
@@ -207,15 +208,15 @@ final class WindowPreferencesTest {
     void anUnfinishedWriteChangesNothing() throws IOException {
         Path file = folder.resolve("window.properties");
         WindowPreferences preferences = WindowPreferences.in(file);
-        preferences.progress("epochs", new Progress(2, 3, false));
+        preferences.work().progress("epochs", new Progress(2, 3, false));
         preferences.save();
         Files.writeString(folder.resolve(".window.properties.new"), "lesson.epo");
 
         WindowPreferences next = WindowPreferences.in(file);
-        assertThat(next.progress("epochs").chapter()).isEqualTo(2);
+        assertThat(next.work().progress("epochs").chapter()).isEqualTo(2);
         next.look(WindowPreferences.Look.DARK);
         next.save();
-        assertThat(WindowPreferences.in(file).progress("epochs").chapter()).isEqualTo(2);
+        assertThat(WindowPreferences.in(file).work().progress("epochs").chapter()).isEqualTo(2);
         assertThat(folder.resolve(".window.properties.new")).doesNotExist();
     }
 
@@ -263,29 +264,69 @@ final class WindowPreferencesTest {
         Files.writeString(blocked, "a file where the folder belongs");
         Path file = blocked.resolve("window.properties");
         WindowPreferences preferences = WindowPreferences.in(file);
-        preferences.progress("epochs", new Progress(1, 3, false));
+        preferences.work().progress("epochs", new Progress(1, 3, false));
         preferences.save();
         assertThat(blocked).isRegularFile();
 
         Files.delete(blocked);
         preferences.look(WindowPreferences.Look.DARK);
         preferences.save();
-        assertThat(WindowPreferences.in(file).progress("epochs").chapter()).isEqualTo(1);
+        assertThat(WindowPreferences.in(file).work().progress("epochs").chapter()).isEqualTo(1);
     }
 
     @Test
     void nextStudentKeepsNoAnswerOfTheOneBefore() {
         Path file = folder.resolve("window.properties");
         WindowPreferences preferences = WindowPreferences.in(file);
-        preferences.answer(new AnswerSheet.Entry("same-key", "1.1", "Which?", "All.", 1, false));
-        preferences.answer(new AnswerSheet.Entry("same-key", "1.2", "How many?", "3", false));
+        preferences
+                .work()
+                .answer(new AnswerSheet.Entry("same-key", "1.1", "Which?", "All.", 1, false));
+        preferences
+                .work()
+                .answer(new AnswerSheet.Entry("same-key", "1.2", "How many?", "3", false));
         preferences.save();
         var next = new AnswerSheet.Entry("same-key", "1.1", "Which?", "None.", 2, true);
 
-        preferences.forgetAnswers();
-        preferences.answer(next);
+        preferences.work().forget();
+        preferences.work().answer(next);
         preferences.save();
 
-        assertThat(WindowPreferences.in(file).answers()).containsExactly(next);
+        assertThat(WindowPreferences.in(file).work().answers()).containsExactly(next);
+    }
+
+    @Test
+    void eachCourseHasWorkOfItsOwn() {
+        Path file = folder.resolve("window.properties");
+        WindowPreferences preferences = WindowPreferences.in(file);
+        var answer = new AnswerSheet.Entry("a.b", "1.1", "Why?", "Lag.", 2, true).inCase(17);
+        var solution = new AnswerSheet.Solution("rush", Map.of("shop keys", "Ann, Ben"));
+        for (String course : List.of("", "Kurs 1", "Kurs 1/lesson.x")) {
+            preferences.work(course).answer(answer);
+            preferences.work(course).solution(solution);
+            preferences.work(course).progress("a.b", new Progress(1, 1, true));
+        }
+        preferences.work("Kurs 1").forget();
+        preferences.save();
+
+        WindowPreferences later = WindowPreferences.in(file);
+        assertThat(later.work("Kurs 1").answers()).isEmpty();
+        assertThat(later.work("Kurs 1").solutions()).isEmpty();
+        assertThat(later.work("Kurs 1").progress("a.b")).isEqualTo(Progress.NONE);
+        for (String course : List.of("", "Kurs 1/lesson.x")) {
+            assertThat(later.work(course).answers()).containsExactly(answer);
+            assertThat(later.work(course).solutions()).containsExactly(solution);
+            assertThat(later.work(course).progress("a.b").done()).isTrue();
+        }
+    }
+
+    @Test
+    void workIsSavedUntilItChanges() {
+        StudentWork work = WindowPreferences.none().work();
+        var answer = new AnswerSheet.Entry("same-key", "1.1", "Which?", "All.", 1, false);
+        work.saved(new AnswerSheet("Ann", List.of(answer)));
+
+        assertThat(work.name()).isEqualTo("Ann");
+        assertThat(work.isSaved(new AnswerSheet("", List.of(answer)))).isTrue();
+        assertThat(work.isSaved(new AnswerSheet("Ann", List.of(answer, answer)))).isFalse();
     }
 }
