@@ -16,6 +16,7 @@ import dev.vitrine.player.Player;
 import dev.vitrine.player.Report;
 import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.still.LessonScreenshots;
 import dev.vitrine.ui.still.ReferenceCheck;
@@ -103,6 +104,8 @@ final class Play implements Callable<Integer> {
                             + " Default: 1 in a window; without one, idle time is skipped.")
     private @Nullable Double speed;
 
+    @Mixin private CaseOption hidden = new CaseOption();
+
     @Mixin private LanguageOption in = new LanguageOption();
 
     @Spec private CommandSpec spec;
@@ -114,10 +117,12 @@ final class Play implements Callable<Integer> {
             WindowLauncher.open(file, null, 1, in.typed());
             return 0;
         }
-        Lesson parsed = in.read(file);
+        Lesson parsed = hidden.of(in.read(file));
         int slowdown = slowdown();
         if (opensWindow()) {
-            WindowLauncher.open(file, timings, slowdown, in.typed());
+            WindowLauncher.launch(
+                    StartOptions.ofLesson(file, timings, slowdown, in.typed())
+                            .inCase(hidden.number()));
             return 0;
         }
         CommandException.checkRange("--patience", patience, 1, PATIENCE_MAX);

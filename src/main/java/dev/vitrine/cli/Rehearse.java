@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
@@ -90,6 +91,8 @@ final class Rehearse implements Callable<Integer> {
             description = "classroom or production (default: each lesson's own setting).")
     private @Nullable TimingPreset timings;
 
+    @Mixin private CaseOption hidden = new CaseOption();
+
     @Mixin private LanguageOption in = new LanguageOption();
 
     @Spec private CommandSpec spec;
@@ -102,7 +105,7 @@ final class Rehearse implements Callable<Integer> {
         CommandException.checkRange("--talk", talk, 0, TALK_MAX);
         List<Path> files =
                 lessons.isEmpty() ? in.library().files() : lessons.stream().map(in::file).toList();
-        List<Lesson> read = files.stream().map(in::read).distinct().toList();
+        List<Lesson> read = files.stream().map(in::read).map(hidden::of).distinct().toList();
         ExecutorService busyThreads = Executors.newFixedThreadPool(Math.max(1, busy));
         try (Rehearsal rehearsal = new Rehearsal(atOnce)) {
             for (int i = 0; i < busy; i++) {
@@ -127,7 +130,7 @@ final class Rehearse implements Callable<Integer> {
             for (int i = 0; i < times; i++) {
                 runs.add(
                         rehearsal.play(
-                                lesson,
+                                lesson.inCase(caseOf(i)),
                                 timings == null ? lesson.timings() : timings,
                                 _ -> lecturer()));
             }
@@ -135,9 +138,14 @@ final class Rehearse implements Callable<Integer> {
         }
         boolean held = true;
         for (Map.Entry<Lesson, List<Future<Outcome>>> each : all.entrySet()) {
-            held &= print(each.getKey().id(), each.getValue());
+            held &= print(each.getKey(), each.getValue());
         }
         return held;
+    }
+
+    /// Without `--case`, each run of a diagnosis has the next case.
+    private int caseOf(int run) {
+        return hidden.isGiven() ? hidden.number() : run % Diagnosis.NUMBER_MAX + 1;
     }
 
     private Audience lecturer() {
@@ -150,16 +158,17 @@ final class Rehearse implements Callable<Integer> {
     }
 
     /// Waits until a lesson has been played the last time, and prints the results.
-    private boolean print(String lesson, List<Future<Outcome>> all) throws InterruptedException {
+    private boolean print(Lesson lesson, List<Future<Outcome>> all) throws InterruptedException {
         LongSummaryStatistics tookMs = new LongSummaryStatistics();
         Map<String, Integer> wrong = new LinkedHashMap<>();
         Map<String, Set<String>> answers = new TreeMap<>();
         int held = 0;
-        for (Future<Outcome> each : all) {
-            Outcome outcome = outcome(each);
+        for (int run = 0; run < all.size(); run++) {
+            Outcome outcome = outcome(all.get(run));
+            String where = lesson.diagnosis() == null ? "" : "Case " + caseOf(run) + ": ";
             tookMs.accept(outcome.tookMs());
             held += outcome.passed() ? 1 : 0;
-            wrong(outcome).forEach(sentence -> wrong.merge(sentence, 1, Integer::sum));
+            wrong(outcome).forEach(sentence -> wrong.merge(where + sentence, 1, Integer::sum));
             outcome.answers()
                     .forEach((step, words) ->
                             answers.computeIfAbsent(step, _ -> new TreeSet<>()).add(words));
@@ -167,14 +176,14 @@ final class Rehearse implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.printf(
                 "%s: held %d of %s, in %.1f to %.1f s%n",
-                lesson,
+                lesson.id(),
                 held,
                 Quantity.of(all.size(), "time"),
                 tookMs.getMin() / MS_PER_SECOND,
                 tookMs.getMax() / MS_PER_SECOND);
         wrong.forEach((sentence, often) -> out.printf("    %d × %s%n", often, sentence));
         answers.forEach((step, words) -> {
-            if (words.size() > 1) {
+            if (words.size() > 1 && lesson.diagnosis() == null) {
                 out.printf(
                         "    Step %s: the right answer was not always the same: %s%n",
                         step, String.join(" / ", words));

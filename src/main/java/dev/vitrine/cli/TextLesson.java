@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
@@ -38,6 +39,10 @@ final class TextLesson implements Audience {
         out.println(lesson.title() + " (" + timings + " timings)");
         wrap("", lesson.summary());
         wrap("", lesson.watchFor());
+        Diagnosis diagnosis = lesson.diagnosis();
+        if (diagnosis != null) {
+            out.println("Case " + diagnosis.number());
+        }
         out.flush();
     }
 

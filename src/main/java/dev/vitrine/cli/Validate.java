@@ -1,10 +1,13 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonValidator;
 import dev.vitrine.lesson.file.LessonValidator.Result;
 import dev.vitrine.lesson.json.LessonFileException;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -26,6 +29,8 @@ final class Validate implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "FILE", description = "The files to check.")
     private List<Path> files = List.of();
 
+    @Mixin private CaseOption hidden = new CaseOption();
+
     @Spec private CommandSpec spec;
 
     @Override
@@ -42,6 +47,11 @@ final class Validate implements Callable<Integer> {
                 Result result = LessonValidator.read(file);
                 out.println(file + ": " + result.text());
                 result.warnings().forEach(out::println);
+                Diagnosis diagnosis =
+                        hidden.isGiven() ? hidden.of(LessonReader.read(file)).diagnosis() : null;
+                if (diagnosis != null) {
+                    out.println("Case " + diagnosis.number() + ": " + diagnosis.chosen().cause());
+                }
             } catch (LessonFileException e) {
                 spec.commandLine().getErr().println(e.getMessage());
                 wrong++;

@@ -142,7 +142,16 @@ public record Lesson(
             List<Action.StartProducer> producers, List<Action.StartConsumer> consumers) {}
 
     /// @param throughout facts that are checked from the first step to the last
-    public record Chapter(String title, List<Expectation> throughout, List<Step> steps) {}
+    /// @param diagnosis all cases, if the steps are those of one; otherwise null
+    public record Chapter(
+            String title,
+            List<Expectation> throughout,
+            List<Step> steps,
+            @Nullable Diagnosis diagnosis) {
+        public Chapter(String title, List<Expectation> throughout, List<Step> steps) {
+            this(title, throughout, steps, null);
+        }
+    }
 
     /// One step. Its parts are in the order in which they are played.
     ///
@@ -172,6 +181,21 @@ public record Lesson(
                     lets,
                     question,
                     others,
+                    waits,
+                    expectations,
+                    explanation,
+                    variation,
+                    guidance);
+        }
+
+        /// This step with another question.
+        public Step withQuestion(Question other) {
+            return new Step(
+                    narration,
+                    directive,
+                    lets,
+                    other,
+                    actions,
                     waits,
                     expectations,
                     explanation,
@@ -237,9 +261,8 @@ public record Lesson(
                     new Chapter(
                             chapter.title,
                             chapter.throughout,
-                            chapter.steps.stream()
-                                    .map(step -> step.placedAsIn(snapshot))
-                                    .toList()));
+                            chapter.steps.stream().map(step -> step.placedAsIn(snapshot)).toList(),
+                            chapter.diagnosis));
         }
         Topology placedTopology =
                 new Topology(
@@ -250,6 +273,17 @@ public record Lesson(
                         topology.topics.stream().map(each -> each.placedAsIn(snapshot)).toList(),
                         topology.clients);
         return withTopology(placedTopology).withChapters(placed);
+    }
+
+    /// Null unless the student must find a hidden fault.
+    public @Nullable Diagnosis diagnosis() {
+        return chapters.isEmpty() ? null : chapters.getFirst().diagnosis;
+    }
+
+    /// This diagnosis in the case with a number. Any other lesson stays as it is.
+    public Lesson inCase(int number) {
+        Diagnosis all = diagnosis();
+        return all == null ? this : withChapters(List.of(all.withNumber(number).chapter(title)));
     }
 
     public boolean isExercise() {

@@ -49,6 +49,9 @@ record CourseActions(
     @Override
     public void explore() {
         exercises.leave();
+        if (layout.hidesCluster()) {
+            lessons.leave();
+        }
         layout.explore();
         course.hide();
     }

@@ -110,6 +110,18 @@ record LessonViewActions(
     }
 
     @Override
+    public void chooseCase(int number) {
+        lessons.setCase(number);
+        lessons.goTo(1, 1);
+    }
+
+    @Override
+    public void showWhy() {
+        explore();
+        tabs.askWhy();
+    }
+
+    @Override
     public void present() {
         onPresent.run();
     }

@@ -424,6 +424,7 @@ public final class VitrineWindow implements AutoCloseable {
         view.stop();
         films.close();
         tabs.console().close();
+        layout.close();
         popovers.hide();
         preferences.save();
         lessons.close();

@@ -38,6 +38,12 @@ final class CourseTest {
     }
 
     private static List<Step> steps(Lesson lesson) {
+        Diagnosis diagnosis = lesson.diagnosis();
+        if (diagnosis != null) {
+            List<Step> all = new ArrayList<>(diagnosis.shared());
+            diagnosis.cases().forEach(each -> all.addAll(each.steps()));
+            return all;
+        }
         return lesson.chapters().stream().flatMap(chapter -> chapter.steps().stream()).toList();
     }
 

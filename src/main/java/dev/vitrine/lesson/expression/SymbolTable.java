@@ -65,6 +65,21 @@ public record SymbolTable(
                 true);
     }
 
+    /// The same names, in a table that changes independently.
+    public SymbolTable copy() {
+        return new SymbolTable(
+                new TreeSet<>(nodes),
+                controllers,
+                new LinkedHashMap<>(partitions),
+                new LinkedHashSet<>(producers),
+                new LinkedHashSet<>(consumers),
+                new LinkedHashSet<>(groups),
+                new LinkedHashSet<>(keys),
+                new LinkedHashSet<>(transactionalIds),
+                new LinkedHashMap<>(lets),
+                hasProgram);
+    }
+
     /// The number of brokers.
     public int brokers() {
         return nodes.size() - controllers;

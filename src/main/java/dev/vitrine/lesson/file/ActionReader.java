@@ -59,6 +59,13 @@ public final class ActionReader {
         this.symbols = symbols;
     }
 
+    /// A reader that continues with another table of names.
+    ActionReader with(SymbolTable other) {
+        ActionReader reader = new ActionReader(source, other);
+        reader.recordBytes.putAll(recordBytes);
+        return reader;
+    }
+
     /// Reads an action that is not part of a lesson.
     public static Action read(String source, Json json, SymbolTable symbols) {
         return new ActionReader(source, symbols)

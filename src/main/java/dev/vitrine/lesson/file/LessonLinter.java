@@ -6,6 +6,7 @@ import dev.vitrine.config.Settings;
 import dev.vitrine.config.TopicSettings;
 import dev.vitrine.fault.TimeCommand;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Expectation.When;
 import dev.vitrine.lesson.FaultTemplate;
@@ -24,6 +25,7 @@ import dev.vitrine.lesson.json.SpellingSuggestion;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -98,7 +100,11 @@ final class LessonLinter {
         Place chapters =
                 lesson.isExercise() ? new Place("exercise", "tests") : new Place("chapters");
         int chapter = 0;
-        for (Chapter each : lesson.chapters()) {
+        Diagnosis diagnosis = lesson.diagnosis();
+        if (diagnosis != null) {
+            linter.checkCases(lesson, diagnosis, explained);
+        }
+        for (Chapter each : diagnosis == null ? lesson.chapters() : List.<Chapter>of()) {
             Set<Expression> known = Set.of();
             int number = 0;
             for (Step step : each.steps()) {
@@ -127,6 +133,44 @@ final class LessonLinter {
         linter.checkRates(
                 lesson.topology().clients().producers(), new Place("topology", "producers"));
         return List.copyOf(linter.warnings);
+    }
+
+    private void checkCases(Lesson lesson, Diagnosis diagnosis, Set<Term> explained) {
+        int number = 0;
+        for (Step step : diagnosis.shared()) {
+            Place place = new Place("diagnosis", "steps", number++);
+            checkStep(step, clients(lesson), place);
+            checkChoices(step, place);
+            checkTerms(step, explained, place);
+        }
+        List<Json> written =
+                json instanceof Json.Obj root
+                        ? Objects.requireNonNull(root.fields().get("diagnosis"))
+                                .value()
+                                .itemsOf("cases")
+                        : List.of();
+        Iterator<Diagnosis.Case> cases = diagnosis.cases().iterator();
+        for (int i = 0; i < written.size(); i++) {
+            Place place = new Place("diagnosis", "cases", i);
+            for (int left = Math.max(1, written.get(i).itemsOf("variants").size());
+                    left > 0;
+                    left--) {
+                Diagnosis.Case each = cases.next();
+                List<Step> steps =
+                        Stream.concat(diagnosis.shared().stream(), each.steps().stream()).toList();
+                Set<String> clients =
+                        clients(lesson.withChapters(List.of(new Chapter("", List.of(), steps))));
+                checkStep(each.fault(), clients, place);
+                checkStep(each.evidence(), clients, place.then("evidence"));
+            }
+        }
+    }
+
+    private void checkStep(Step step, Set<String> clients, Place place) {
+        checkNow(step, place);
+        checkPause(step, place);
+        checkRates(step.actions(), place.then("act"));
+        checkClients(step, clients, place);
     }
 
     private void add(Place place, String sentence) {
@@ -431,8 +475,14 @@ final class LessonLinter {
 
     private void collect(Kind kind, Json value) {
         switch (value) {
-            case Json.Str(Json.At _, String text) when kind instanceof Kind.Prose ->
-                    TextWithValues.braces(text).map(MatchResult::group).forEach(expressions::add);
+            case Json.Str(Json.At _, String text) when kind instanceof Kind.Prose -> {
+                TextWithValues.braces(text).map(MatchResult::group).forEach(expressions::add);
+                DiagnosisReader.PLACEHOLDER
+                        .matcher(text)
+                        .results()
+                        .map(MatchResult::group)
+                        .forEach(expressions::add);
+            }
             case Json.Str(Json.At _, String text) -> expressions.add(text);
             case Json.Arr(Json.At _, var items) when kind instanceof Kind.Items(Kind item, _, _) ->
                     items.forEach(each -> collect(item, each));

@@ -30,10 +30,12 @@ public final class LessonReader {
     private final SymbolTable symbols;
     private final ActionReader actions;
     private final StepReader steps;
+    private final Consumer<String> warnings;
 
     private LessonReader(String source, SymbolTable symbols, Consumer<String> warnings) {
         this.source = source;
         this.symbols = symbols;
+        this.warnings = warnings;
         this.actions = new ActionReader(source, symbols);
         this.steps = new StepReader(source, symbols, actions, warnings);
     }
@@ -84,6 +86,13 @@ public final class LessonReader {
             ExerciseReader reader = new ExerciseReader(symbols, actions, steps);
             exercise = reader.exercise(fields.part("exercise"));
             chapters = reader.tests(fields.part("exercise"));
+        } else if (fields.has("diagnosis")) {
+            SchemaFields part = fields.part("diagnosis");
+            actions.collectNames(part.list("steps"));
+            List<Step> shared =
+                    part.numberedParts("steps", (step, place) -> step(step, "1." + place, false));
+            DiagnosisReader reader = new DiagnosisReader(source, symbols, actions, warnings, part);
+            chapters = List.of(reader.read(shared).chapter(fields.text("title")));
         } else if (fields.has("challenge")) {
             ChallengeReader reader = new ChallengeReader(source, symbols, topology);
             chapters = List.of(reader.test(fields.part("challenge"), actions, steps));

@@ -387,7 +387,7 @@ public final class LessonSchema {
             choice(
                     "lesson",
                     "a lesson",
-                    List.of("chapters", "challenge", "exercise"),
+                    List.of("chapters", "challenge", "diagnosis", "exercise"),
                     field(
                             "$schema",
                             new Text(),
@@ -441,6 +441,11 @@ public final class LessonSchema {
                             new Part(CHALLENGE),
                             "Instead of chapters: the student changes the cluster until it passes a"
                                     + " test."),
+                    field(
+                            "diagnosis",
+                            new Part(DiagnosisSchema.diagnosis(STEP)),
+                            "Instead of chapters: a number chooses a hidden fault, and the student"
+                                    + " names its cause."),
                     field(
                             "exercise",
                             new Part(ExerciseSchema.exercise(STEP)),

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.Term;
@@ -96,6 +97,17 @@ public final class LessonValidator {
                             Quantity.of(read.chapters().size(), "test"),
                             Quantity.of(read.exercise().hints().size(), "hint"),
                             Quantity.of(read.facts().size(), "fact"));
+        }
+        Diagnosis diagnosis = read.diagnosis();
+        if (diagnosis != null) {
+            // The variants of a case have the same mistakes.
+            List<String> once = warnings.stream().distinct().toList();
+            warnings.clear();
+            warnings.addAll(once);
+            return "a diagnosis with %s in %s"
+                    .formatted(
+                            Quantity.of(diagnosis.causes().size(), "cause"),
+                            Quantity.of(diagnosis.cases().size(), "case"));
         }
         if (read.challenge() != null) {
             return "a challenge with %s to change, %s and %s"

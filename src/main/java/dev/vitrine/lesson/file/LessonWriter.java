@@ -8,6 +8,7 @@ import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Control;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FaultTemplate;
@@ -61,7 +62,10 @@ public final class LessonWriter {
             json.putAlways("knows", words(lesson.knows()));
         }
         write(json.part("topology"), lesson.topology());
-        if (lesson.exercise() != null) {
+        Diagnosis diagnosis = lesson.diagnosis();
+        if (diagnosis != null) {
+            write(json.part("diagnosis"), diagnosis);
+        } else if (lesson.exercise() != null) {
             write(json.part("exercise"), lesson.exercise(), lesson.chapters());
         } else if (lesson.challenge() == null) {
             json.parts("chapters", lesson.chapters(), LessonWriter::write);
@@ -78,7 +82,15 @@ public final class LessonWriter {
         JsonNode topology = lesson.path("topology");
         topology.path("topics").forEach(topic -> known.add(topic.path("name").asText()));
         topology.path("producers").forEach(producer -> markUnknownTopic(producer, known));
-        for (JsonNode actions : lesson.path("chapters").findValues("act")) {
+        markUnknownTopics(lesson.path("chapters"), known);
+        markUnknownTopics(lesson.path("diagnosis").path("steps"), known);
+        lesson.path("diagnosis")
+                .path("cases")
+                .forEach(each -> markUnknownTopics(each, new HashSet<>(known)));
+    }
+
+    private static void markUnknownTopics(JsonNode steps, Set<String> known) {
+        for (JsonNode actions : steps.findValues("act")) {
             for (JsonNode action : actions) {
                 if (action.has("createTopic")) {
                     known.add(action.path("createTopic").path("name").asText());
@@ -118,6 +130,38 @@ public final class LessonWriter {
         json.parts("test", test.steps(), (part, step) -> write(part.as(LessonSchema.STEP), step));
         json.put("solution", challenge.solution());
         json.put("success", Reference.marked(challenge.success(), challenge.references()));
+    }
+
+    private static void write(FieldWriter json, Diagnosis diagnosis) {
+        Diagnosis.Case any = diagnosis.chosen();
+        json.parts("steps", diagnosis.shared(), LessonWriter::write);
+        json.put("narrate", any.fault().narration());
+        json.put("question", Objects.requireNonNull(any.question().question()).text());
+        json.parts(
+                "commands",
+                diagnosis.commands(),
+                (part, command) -> {
+                    part.put("button", command.button());
+                    part.put("run", command.run().text());
+                });
+        json.parts("cases", diagnosis.cases(), LessonWriter::write);
+    }
+
+    /// Each variant is written as a case of its own.
+    private static void write(FieldWriter json, Diagnosis.Case hidden) {
+        Step fault = hidden.fault();
+        Step asks = hidden.question();
+        json.put("cause", hidden.cause());
+        json.put("let", names(fault.lets()));
+        json.parts("act", fault.actions(), LessonWriter::write);
+        json.parts("wait", fault.waits(), LessonWriter::write);
+        json.parts("expect", fault.expectations(), LessonWriter::write);
+        json.put("symptom", fault.explanation());
+        json.put("explain", Reference.marked(asks.explanation(), asks.guidance().references()));
+        json.put("why", Objects.toString(asks.directive().selected(), ""));
+        json.put("varies", asks.guidance().varies());
+        json.put("repeat", asks.guidance().repeat());
+        write(json.part("evidence").as(LessonSchema.STEP), hidden.evidence());
     }
 
     private static void write(FieldWriter json, Exercise exercise, List<Chapter> tests) {

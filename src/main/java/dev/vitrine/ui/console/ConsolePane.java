@@ -66,6 +66,9 @@ public final class ConsolePane extends VBox implements AutoCloseable {
     /// Whether the output has only the introduction.
     private boolean isFresh;
 
+    /// Whether a diagnosis hides the stage and the actions so far.
+    private boolean isForDiagnosis;
+
     private record Running(LiveRun run, Tool tool, ToolProcess process, OutputReader reader) {}
 
     /// @param shownRun the live run of the window, if there is one
@@ -96,6 +99,23 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         LiveText.onChange(this, this::renewTexts);
         clear();
         showPrompt();
+    }
+
+    /// A console that tells nothing but what the tools print.
+    public static ConsolePane ofDiagnosis(
+            Supplier<Optional<LiveRun>> shownRun, Consumer<Consumer<LiveRun>> whenReady) {
+        ConsolePane console = new ConsolePane(shownRun, whenReady, () -> Snapshot.EMPTY);
+        console.isForDiagnosis = true;
+        console.showsActions.setVisible(false);
+        console.showsActions.setManaged(false);
+        console.clear();
+        return console;
+    }
+
+    /// Runs a command in place of the one that runs.
+    public void run(ToolCommand command) {
+        close();
+        whenReady.accept(run -> start(command.text(), run));
     }
 
     private HBox inputRow() {
@@ -152,7 +172,12 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         showPrompt();
     }
 
-    private static List<ConsoleLine> introduction() {
+    private List<ConsoleLine> introduction() {
+        if (isForDiagnosis) {
+            return List.of(
+                    ConsoleLine.note(
+                            say("Press a button above, or type one of Kafka's commands below.")));
+        }
         return List.of(
                 ConsoleLine.note(
                         say(

@@ -21,6 +21,7 @@ public record FirstRun(
     /// Also stores the user's layout from now on, for the next start.
     public void start(StartOptions options) {
         lessons.begin();
+        lessons.setCase(options.caseNumber());
         Path lesson = options.lesson();
         Path run = options.run();
         if (run != null) {

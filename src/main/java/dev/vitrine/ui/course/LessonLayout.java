@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Control;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
@@ -79,6 +80,9 @@ public final class LessonLayout {
     private final FontMeasure measure = new FontMeasure();
     private final ReferenceLights lights;
     private @Nullable LessonPacing pacing;
+
+    /// Null unless a diagnosis hides the stage.
+    private @Nullable DiagnosisDesk desk;
 
     /// What the field `look` of the step names.
     private List<Subject> looked = List.of();
@@ -164,8 +168,34 @@ public final class LessonLayout {
                         stage.pointOut(looked);
                     }
                 });
+        model.diagnosis().hiddenProperty().subscribe((before, now) -> hide(now));
         shown.subscribe(this::change);
         frozen.addListener((of, before, now) -> freeze(now));
+    }
+
+    private void hide(boolean isHidden) {
+        close();
+        Diagnosis played = model.diagnosis().played();
+        desk = isHidden && played != null ? new DiagnosisDesk(played, current) : null;
+        view.replaceStage(desk);
+        cause.forget();
+        if (played != null && isShown()) {
+            change(true);
+        } else if (isHidden) {
+            open();
+        }
+    }
+
+    /// Whether a diagnosis hides the cluster. Then the panels cannot be shown.
+    public boolean hidesCluster() {
+        return desk != null;
+    }
+
+    /// Kills the tool that the student of a diagnosis runs.
+    public void close() {
+        if (desk != null) {
+            desk.close();
+        }
     }
 
     /// Lets the stage read records from elsewhere than the window's cluster.
@@ -196,7 +226,7 @@ public final class LessonLayout {
 
     /// Shows the cluster of the lesson with all panels.
     public void explore() {
-        shown.set(false);
+        shown.set(hidesCluster());
     }
 
     /// @param action runs when the lesson view replaces the panels
@@ -362,7 +392,9 @@ public final class LessonLayout {
         snapshot = next;
         nowMs = atMs;
         answerWelcome(next);
-        if (isShown()) {
+        if (desk != null) {
+            desk.show(next);
+        } else if (isShown()) {
             view.setRoom((width, height) -> layout.showsRecords(next, width, height, measure));
             stage.show(next, atMs);
             view.show(next, atMs);
@@ -397,7 +429,10 @@ public final class LessonLayout {
         frameMs = (frozen.get() ? frozenAtMs : atMs) - stoodMs;
         if (isShown()) {
             onFrame.accept(frameMs);
-            ShortCause.Sentence said = cause.shown(frameMs);
+            if (desk != null) {
+                desk.frame(pulseMs);
+            }
+            ShortCause.Sentence said = hidesCluster() ? null : cause.shown(frameMs);
             // The sentence would cover the buttons.
             view.showCause(said == null || layout.hasButtonsBelow() ? "" : say(said.text()));
             if (said != null) {

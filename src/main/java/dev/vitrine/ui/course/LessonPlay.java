@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
@@ -254,6 +255,11 @@ public final class LessonPlay implements Audience {
                 // The question may be about the output of the step before.
                 before.forEach(lessonModel.references()::add);
             }
+            Diagnosis diagnosis = lesson.diagnosis();
+            lessonModel
+                    .diagnosis()
+                    .hiddenProperty()
+                    .set(diagnosis != null && diagnosis.hides(place));
             lessonModel.stepProperty().set(place);
             lessonModel.notesProperty().set(step.guidance().notes());
             learn(step.guidance().introduces());
@@ -288,7 +294,15 @@ public final class LessonPlay implements Audience {
 
     @Override
     public void onWait(String text) {
-        show(() -> lessonModel.waitsForProperty().set(text));
+        show(() ->
+                lessonModel
+                        .waitsForProperty()
+                        .set(unlessHidden(text, say("the first complaints"))));
+    }
+
+    /// What a step waits for, or misses, would tell the cause of a hidden fault.
+    private String unlessHidden(String text, String instead) {
+        return lessonModel.diagnosis().isHidden() ? instead : text;
     }
 
     @Override
@@ -364,7 +378,8 @@ public final class LessonPlay implements Audience {
 
     @Override
     public boolean awaitRepair(String missing, List<Action> repairs) throws InterruptedException {
-        show(() -> lessonModel.missingProperty().set(missing));
+        String vague = say("The cluster is not yet in the state that this step needs.");
+        show(() -> lessonModel.missingProperty().set(unlessHidden(missing, vague)));
         awaitButton(Prompt.REPAIR);
         show(() -> lessonModel.missingProperty().set(""));
         return true;
@@ -382,6 +397,7 @@ public final class LessonPlay implements Audience {
 
     @Override
     public void onVerdict(AnswerResult verdict) {
+        show(() -> lessonModel.diagnosis().hiddenProperty().set(false));
         awaitPicture();
         if (isAnswered) {
             predictions.add(verdict, repeat);
@@ -407,7 +423,7 @@ public final class LessonPlay implements Audience {
         if (result.given().isPresent() && (asked == null || asked.votes() == null)) {
             String step =
                     lessonModel.chapterProperty().get() + "." + lessonModel.stepProperty().get();
-            lessonModel.answerProperty().set(Predictions.entry(lesson.id(), step, result));
+            lessonModel.answerProperty().set(Predictions.entry(lesson, step, result));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui.course;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
@@ -71,6 +72,9 @@ public final class Lessons {
 
     /// The student's answers since the lesson last started. The last page counts these.
     private final List<AnswerSheet.Entry> answersOfRun = new ArrayList<>();
+
+    /// The case in which a diagnosis starts.
+    private int caseNumber = 1;
 
     /// Counts how often the list was read, to ignore results that arrive late.
     private int readings;
@@ -373,7 +377,7 @@ public final class Lessons {
 
     private boolean start(Path id, int chapter, int step) {
         try {
-            Lesson lesson = library.open(id);
+            Lesson lesson = library.open(id).inCase(caseNumber);
             sessions.askBeforeEnd(() -> play(id, lesson, chapter, step));
             return true;
         } catch (LessonFileException e) {
@@ -397,7 +401,12 @@ public final class Lessons {
         showWelcome(false);
         started.run();
         played = lesson;
-        begun = new StepPosition(Math.min(chapter, lesson.chapters().size()), step);
+        // Nobody skips the question of a diagnosis.
+        Diagnosis diagnosis = lesson.diagnosis();
+        begun =
+                new StepPosition(
+                        Math.min(chapter, lesson.chapters().size()),
+                        diagnosis == null ? step : Math.min(step, diagnosis.faultStep()));
         sessions.play(lesson, begun.chapter(), begun.step());
     }
 
@@ -410,6 +419,11 @@ public final class Lessons {
         }
     }
 
+    /// A diagnosis that starts from now on has this case.
+    public void setCase(int number) {
+        caseNumber = number;
+    }
+
     /// Shows finished steps again.
     public StepReview review() {
         return sessions.review();
@@ -419,7 +433,7 @@ public final class Lessons {
     /// the lesson is played again up to there; during that it goes one step further back.
     public void goBack() {
         Lesson lesson = played;
-        if (lesson != null && !review().goBack()) {
+        if (lesson != null && !model.diagnosis().isHidden() && !review().goBack()) {
             StepPosition previous = position(lesson).previous(lesson);
             goTo(previous.chapter(), previous.step());
         }

@@ -3,6 +3,8 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.AnswerSheet;
@@ -51,10 +53,17 @@ final class Predictions {
     /// A given answer as the teacher's file has it.
     ///
     /// @param step such as `2.1`
-    static AnswerSheet.Entry entry(String lesson, String step, AnswerResult result) {
+    static AnswerSheet.Entry entry(Lesson lesson, String step, AnswerResult result) {
         int choice = choice(result.question(), result.given().orElseThrow());
+        Diagnosis diagnosis = lesson.diagnosis();
         return new AnswerSheet.Entry(
-                lesson, step, result.question().text(), given(result), choice, isRight(result));
+                lesson.id(),
+                step,
+                result.question().text(),
+                given(result),
+                choice,
+                isRight(result),
+                diagnosis == null ? AnswerSheet.Entry.NO_CASE : diagnosis.number());
     }
 
     private static int choice(Question question, long given) {

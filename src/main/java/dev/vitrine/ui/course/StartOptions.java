@@ -20,6 +20,7 @@ import java.nio.file.Path;
 /// @param welcomes whether the window opens with the first screen, unless the user left it with all
 ///   panels
 /// @param language for this run only; null for the one that the user chose in the window
+/// @param caseNumber the case with which a diagnosis begins
 public record StartOptions(
         ClusterSetup cluster,
         @Nullable Path lesson,
@@ -28,7 +29,21 @@ public record StartOptions(
         @Nullable Path run,
         @Nullable Path data,
         boolean welcomes,
-        @Nullable String language) {
+        @Nullable String language,
+        int caseNumber) {
+    /// With the first case.
+    public StartOptions(
+            ClusterSetup cluster,
+            @Nullable Path lesson,
+            @Nullable TimingPreset timings,
+            int slowdown,
+            @Nullable Path run,
+            @Nullable Path data,
+            boolean welcomes,
+            @Nullable String language) {
+        this(cluster, lesson, timings, slowdown, run, data, welcomes, language, 1);
+    }
+
     /// With Kafka's default settings.
     ///
     /// @param basePort of broker 1; 0 lets the system choose
@@ -80,7 +95,13 @@ public record StartOptions(
     }
 
     public StartOptions with(ClusterSetup other) {
-        return new StartOptions(other, lesson, timings, slowdown, run, data, welcomes, language);
+        return new StartOptions(
+                other, lesson, timings, slowdown, run, data, welcomes, language, caseNumber);
+    }
+
+    public StartOptions inCase(int number) {
+        return new StartOptions(
+                cluster, lesson, timings, slowdown, run, data, welcomes, language, number);
     }
 
     /// The lessons in the language with which the window opens.

@@ -196,7 +196,7 @@ public final class StepReview {
 
     private void move(double share, boolean plays) {
         RunSpan span = span();
-        if (span == null || span.isEmpty()) {
+        if (span == null || span.isEmpty() || model.diagnosis().isHidden()) {
             return;
         }
         isPlaying = plays;

@@ -2,6 +2,7 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue.Entry;
@@ -169,12 +170,17 @@ final class EndingPage extends VBox {
     private HBox buttons() {
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
-        Button again = new Button(say("Start again"));
+        Diagnosis diagnosis = model.diagnosis().played();
+        Button again = new Button(diagnosis == null ? say("Start again") : say("Next case"));
         again.setId("start-again");
         again.setMinWidth(USE_PREF_SIZE);
         again.setOnAction(event -> {
             model.forgetVotes();
-            actions.goTo(1, 1);
+            if (diagnosis == null) {
+                actions.goTo(1, 1);
+            } else {
+                actions.chooseCase(diagnosis.nextNumber());
+            }
         });
         HBox row = new HBox(12, review, gap, again);
         row.setMinHeight(USE_PREF_SIZE);

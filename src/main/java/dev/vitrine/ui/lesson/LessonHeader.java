@@ -68,6 +68,9 @@ final class LessonHeader extends HBox {
                 .addAll(
                         lessons, title, progress, gap, hint, startOver, halfSpeed, checks, words,
                         present, language, explore, look);
+        getChildren().add(getChildren().indexOf(hint), new CaseControls(model, actions));
+        explore.disableProperty().bind(model.diagnosis().hiddenProperty());
+        checks.disableProperty().bind(model.diagnosis().hiddenProperty());
         for (Node each : getChildren()) {
             boolean shrinks = each.equals(title) || each.equals(gap) || each.equals(progress);
             if (!shrinks && each instanceof Region region) {
@@ -79,6 +82,7 @@ final class LessonHeader extends HBox {
                         model.languageProperty(),
                         model.phaseProperty(),
                         model.titleProperty(),
+                        model.lessonProperty(),
                         model.welcomeProperty(),
                         model.challenge().lessonProperty(),
                         model.challenge().hintProperty())) {
@@ -135,7 +139,7 @@ final class LessonHeader extends HBox {
         show(
                 checks,
                 model.phaseProperty().get() != Phase.IDLE && welcome == null && challenge == null);
-        show(halfSpeed, welcome == null && challenge == null);
+        show(halfSpeed, welcome == null && challenge == null && model.diagnosis().played() == null);
     }
 
     private static void show(Node node, boolean shown) {

@@ -117,6 +117,12 @@ public final class LessonView extends BorderPane {
         /// Shows all that led to what just happened.
         void explainCause();
 
+        /// Starts the diagnosis again, in the case with this number.
+        void chooseCase(int number);
+
+        /// Shows what led to the state of the thing that the step has selected.
+        void showWhy();
+
         /// Shows the lesson to a class.
         void present();
 
@@ -153,6 +159,7 @@ public final class LessonView extends BorderPane {
     private final DrawingView picture = new DrawingView(new StageLayout());
     private final ScaledDrawing scaledPicture = new ScaledDrawing(picture);
     private final VBox pictures = new VBox();
+    private final BorderPane inPlaceOfStage = new BorderPane();
     private boolean hasPicture;
     private boolean isAlone;
 
@@ -188,8 +195,13 @@ public final class LessonView extends BorderPane {
         pictures.heightProperty().subscribe(height -> arrangePictures());
         ChecksBox checks = new ChecksBox(model);
         checks.visibleProperty()
-                .bind(Bindings.and(header.checksProperty(), Bindings.not(model.lectureProperty())));
+                .bind(
+                        Bindings.and(header.checksProperty(), Bindings.not(model.lectureProperty()))
+                                .and(model.diagnosis().hiddenProperty().not()));
         StackPane middle = new StackPane(pictures, cause, checks);
+        inPlaceOfStage.setMinSize(0, 0);
+        inPlaceOfStage.setVisible(false);
+        middle.getChildren().add(inPlaceOfStage);
         StageLight light = new StageLight(stage, middle);
         model.references()
                 .pointedProperty()
@@ -298,6 +310,13 @@ public final class LessonView extends BorderPane {
             source.onChange(picture::redraw);
         }
         arrangePictures();
+    }
+
+    /// Hides the pictures of the cluster, and shows something else; null shows them again.
+    public void replaceStage(@Nullable Node other) {
+        inPlaceOfStage.setCenter(other);
+        inPlaceOfStage.setVisible(other != null);
+        pictures.setVisible(other == null);
     }
 
     /// What the other picture shows, as soon as the cluster has it; null for its own choice.

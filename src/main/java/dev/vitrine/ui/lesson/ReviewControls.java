@@ -61,6 +61,7 @@ final class ReviewControls extends HBox {
                         model.welcomeProperty(),
                         model.chapterProperty(),
                         model.stepProperty(),
+                        model.diagnosis().hiddenProperty(),
                         review.earlierProperty(),
                         review.replayableProperty())) {
             each.addListener(changed -> arrange());
@@ -85,12 +86,13 @@ final class ReviewControls extends HBox {
         Phase phase = model.phaseProperty().get();
         boolean isLesson = phase == Phase.RUNNING || phase == Phase.FINISHED;
         show(this, isLesson && model.welcomeProperty().get() == null);
-        boolean isFirst = model.isAtFirstStep();
+        boolean isHidden = model.diagnosis().isHidden();
+        boolean isFirst = model.isAtFirstStep() || isHidden;
         if (isFirst) {
             leave(back);
         }
         back.setDisable(isFirst);
-        boolean isReplayable = model.review().replayableProperty().get();
+        boolean isReplayable = model.review().replayableProperty().get() && !isHidden;
         show(again, isReplayable);
         show(slider, isReplayable);
         show(earlier, model.review().earlierProperty().get());

@@ -132,6 +132,7 @@ public final class LessonModel {
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
             new SimpleObjectProperty<>(this, "lesson");
+    private final DiagnosisModel diagnosis = new DiagnosisModel(lesson);
     private final StringProperty notes = new SimpleStringProperty(this, "notes", "");
     private final ObservableList<Chapter> chapters = FXCollections.observableArrayList();
     private final ObservableList<Check> checks = FXCollections.observableArrayList();
@@ -224,6 +225,10 @@ public final class LessonModel {
 
     public ReviewModel review() {
         return review;
+    }
+
+    public DiagnosisModel diagnosis() {
+        return diagnosis;
     }
 
     public TrialModel trial() {
@@ -352,6 +357,7 @@ public final class LessonModel {
         turn.set(null);
         waitsFor.set("");
         question.set(null);
+        diagnosis.hiddenProperty().set(false);
         phase.set(Phase.FAILED);
     }
 

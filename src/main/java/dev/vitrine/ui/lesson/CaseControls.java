@@ -1,0 +1,88 @@
+package dev.vitrine.ui.lesson;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.panel.PanelParts;
+
+import javafx.beans.Observable;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.control.TextFormatter;
+import javafx.scene.layout.HBox;
+
+import java.util.List;
+
+/// The part of the header for a diagnosis: the number of the case, and after the answer *Why?*.
+final class CaseControls extends HBox {
+    /// The numbers up to [Diagnosis#NUMBER_MAX], and an empty field.
+    private static final String NUMBER = "([1-9]\\d{0,2})?";
+
+    private final LessonModel model;
+    private final Label name = new Label();
+    private final TextField number = new TextField();
+    private final Button start = new Button();
+    private final Button why = new Button();
+
+    CaseControls(LessonModel model, LessonView.Actions actions) {
+        this.model = model;
+        getStyleClass().add("v-case");
+        number.setId("case-number");
+        number.setTextFormatter(
+                new TextFormatter<String>(
+                        change -> change.getControlNewText().matches(NUMBER) ? change : null));
+        number.setOnAction(event -> start.fire());
+        start.setId("start-case");
+        start.setOnAction(event -> {
+            if (isOtherNumber()) {
+                actions.chooseCase(Integer.parseInt(number.getText()));
+            }
+        });
+        why.setId("why-cause");
+        why.setOnAction(event -> actions.showWhy());
+        getChildren().addAll(name, number, start, why);
+        model.lessonProperty()
+                .subscribe(_ -> {
+                    Diagnosis played = model.diagnosis().played();
+                    number.setText(played == null ? "" : Integer.toString(played.number()));
+                    arrange();
+                });
+        for (Observable each :
+                List.of(
+                        model.languageProperty(),
+                        model.phaseProperty(),
+                        model.stepProperty(),
+                        model.diagnosis().hiddenProperty(),
+                        number.textProperty())) {
+            each.addListener(changed -> arrange());
+        }
+    }
+
+    private boolean isOtherNumber() {
+        Diagnosis played = model.diagnosis().played();
+        return played != null
+                && !number.getText().isEmpty()
+                && Integer.parseInt(number.getText()) != played.number();
+    }
+
+    private void arrange() {
+        Diagnosis played = model.diagnosis().played();
+        PanelParts.show(this, played != null);
+        if (played == null) {
+            return;
+        }
+        name.setText(say("Case"));
+        number.setAccessibleText(say("The number of your case"));
+        start.setText(say("Start this case"));
+        why.setText(say("Why?"));
+        boolean isAnswered =
+                !model.diagnosis().isHidden()
+                        && model.phaseProperty().get() != Phase.FAILED
+                        && model.stepProperty().get() > played.faultStep();
+        PanelParts.show(start, isOtherNumber());
+        PanelParts.show(why, isAnswered && !isOtherNumber());
+    }
+}

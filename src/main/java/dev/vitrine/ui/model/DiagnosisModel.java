@@ -1,0 +1,36 @@
+package dev.vitrine.ui.model;
+
+import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.Lesson;
+
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
+
+import org.jspecify.annotations.Nullable;
+
+/// What only a diagnosis shows, and what it hides.
+public final class DiagnosisModel {
+    private final ObservableValue<@Nullable Lesson> lesson;
+    private final BooleanProperty hidden = new SimpleBooleanProperty(this, "hidden");
+
+    DiagnosisModel(ObservableValue<@Nullable Lesson> lesson) {
+        this.lesson = lesson;
+        lesson.addListener((of, before, now) -> hidden.set(false));
+    }
+
+    /// Null for other lessons.
+    public @Nullable Diagnosis played() {
+        Lesson now = lesson.getValue();
+        return now == null ? null : now.diagnosis();
+    }
+
+    /// Whether the window must show nothing that tells the cause.
+    public BooleanProperty hiddenProperty() {
+        return hidden;
+    }
+
+    public boolean isHidden() {
+        return hidden.get();
+    }
+}
