@@ -257,7 +257,7 @@ final class ArchitectureTest {
 
     @TestFactory
     Stream<DynamicTest> contractsNeedOnlyTheJdkAndMessage() {
-        return Stream.of("event", "frame", "env", "config", "fault", "text")
+        return Stream.of("event", "frame", "env", "config", "fault", "text", "csv")
                 .map(room ->
                         rule(
                                 noClasses()

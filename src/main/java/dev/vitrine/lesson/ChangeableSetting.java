@@ -1,15 +1,26 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.config.BrokerSettings;
+import dev.vitrine.config.Settings;
+import dev.vitrine.config.TopicSettings;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ConsumerPlan.Output;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.WorkloadException;
 
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Something that the student may change in a challenge. Most are Kafka's settings. The others have
-/// a constant here.
+/// Something that the student may change in a challenge, or that a comparison varies. Most are
+/// Kafka's settings. The others have a constant here.
 ///
 /// @param name the name of its owner, such as `shop` or `orders-0`
 /// @param values the values to choose from; the usual buttons of the window can set others, too
@@ -20,8 +31,12 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
         CONSUMER,
         TOPIC,
         PARTITION,
-        GROUP
+        GROUP,
+        /// All brokers, with the name [#ALL_BROKERS]. Not in a challenge.
+        BROKERS
     }
+
+    public static final String ALL_BROKERS = "brokers";
 
     /// The `acks` of a producer.
     public static final String ACKS = "acks";
@@ -31,6 +46,12 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
 
     /// When a consumer commits, as text of [dev.vitrine.workload.ConsumerPlan.Commit].
     public static final String COMMIT = "commit";
+
+    /// The transactional id of a consumer that writes results, or [#DEFAULT] for none.
+    public static final String TRANSACTIONAL_ID = "transactionalId";
+
+    /// The number of replicas of a topic's partitions. Not in a challenge.
+    public static final String REPLICATION_FACTOR = "replicationFactor";
 
     /// The number of partitions of a topic.
     public static final String PARTITIONS = "partitions";
@@ -53,6 +74,72 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
         return name + " " + setting;
     }
 
+    /// The names of all settings that an owner has, and that can change while it exists.
+    public static SortedSet<String> settingsOf(Owner owner) {
+        return switch (owner) {
+            case PRODUCER -> with(ProducerConfig.configNames(), ACKS, KEYS);
+            case CONSUMER -> with(ConsumerConfig.configNames(), COMMIT, TRANSACTIONAL_ID);
+            case TOPIC -> with(TopicSettings.ALL.keySet(), PARTITIONS);
+            case PARTITION -> with(List.of(), REPLICAS);
+            case GROUP -> with(List.of(), CONSUMERS);
+            case BROKERS -> with(BrokerSettings.ALL.keySet());
+        };
+    }
+
+    private static SortedSet<String> with(Collection<String> names, String... more) {
+        SortedSet<String> all = new TreeSet<>(names);
+        all.addAll(List.of(more));
+        return all;
+    }
+
+    /// Checks that the owner can have a value.
+    ///
+    /// @param brokers how many the lesson has
+    /// @throws WorkloadException with one sentence if it cannot
+    public void check(String value, int brokers) {
+        try {
+            switch (owner) {
+                case PRODUCER -> in(ProducerPlan.of(name, "any"), value);
+                case CONSUMER ->
+                        in(
+                                ConsumerPlan.of(name, "any", "any")
+                                        .withOutput(new Output("any", "")),
+                                value);
+                case GROUP -> number(value);
+                case TOPIC -> checkOfTopic(value, brokers);
+                case PARTITION -> checkReplicas(value, brokers);
+                case BROKERS -> Settings.ofBroker(Map.of(setting, value));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new WorkloadException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private void checkOfTopic(String value, int brokers) {
+        switch (setting) {
+            case PARTITIONS -> number(value);
+            case REPLICATION_FACTOR -> {
+                if (number(value) > brokers) {
+                    throw new WorkloadException(
+                            value
+                                    + " replicas need as many brokers, and the lesson has "
+                                    + brokers);
+                }
+            }
+            default -> Settings.ofTopic(Map.of(setting, value), Settings.ofBroker(Map.of()));
+        }
+    }
+
+    private static void checkReplicas(String value, int brokers) {
+        List<Integer> listed = brokers(value);
+        if (listed.isEmpty()
+                || new TreeSet<>(listed).size() < listed.size()
+                || listed.stream().anyMatch(each -> each > brokers)) {
+            throw new WorkloadException(
+                    "\"" + value + "\" must list different brokers from 1 to " + brokers);
+        }
+    }
+
     // ---- the plans of clients ------------------------------------------------------------------
 
     /// The value in the plan of a producer.
@@ -66,9 +153,12 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
 
     /// The value in the plan of a consumer.
     public String of(ConsumerPlan plan) {
-        return setting.equals(COMMIT)
-                ? plan.commit().text()
-                : plan.settings().getOrDefault(setting, DEFAULT);
+        return switch (setting) {
+            case COMMIT -> plan.commit().text();
+            case TRANSACTIONAL_ID ->
+                    plan.output().isTransactional() ? plan.output().transactionalId() : DEFAULT;
+            default -> plan.settings().getOrDefault(setting, DEFAULT);
+        };
     }
 
     /// A producer's plan with another value.
@@ -88,6 +178,7 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
                 isAcks ? plan.keys() : value.equals(DEFAULT) ? List.of() : texts(value),
                 plan.values(),
                 plan.recordBytes(),
+                plan.filling(),
                 plan.recordsPerSecond(),
                 plan.settings());
     }
@@ -96,6 +187,12 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
     ///
     /// @throws WorkloadException with one sentence if the consumer cannot have this value
     public ConsumerPlan in(ConsumerPlan plan, String value) {
+        if (setting.equals(TRANSACTIONAL_ID)) {
+            // A consumer with transactions commits in them.
+            boolean isNone = value.equals(DEFAULT);
+            return plan.with(isNone ? plan.commit() : Commit.AUTO, plan.processingMs())
+                    .withOutput(new Output(plan.output().topic(), isNone ? "" : value));
+        }
         if (!setting.equals(COMMIT)) {
             return plan.with(setting, value.equals(DEFAULT) ? "" : value);
         }

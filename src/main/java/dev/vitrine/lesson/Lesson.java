@@ -26,6 +26,7 @@ import java.util.function.UnaryOperator;
 /// @param challenge what the student may change before the only chapter, which is a test; null for
 ///   a lesson of steps
 /// @param exercise the task for a program that the chapters test; null for other lessons
+/// @param measures what a comparison measures; empty if the lesson does not say
 public record Lesson(
         String id,
         String title,
@@ -39,9 +40,10 @@ public record Lesson(
         int minutes,
         @Nullable List<Term> knows,
         @Nullable Challenge challenge,
-        @Nullable Exercise exercise) {
+        @Nullable Exercise exercise,
+        List<Measure> measures) {
 
-    /// A lesson that is no exercise.
+    /// A lesson that is no exercise, and lists nothing to measure.
     public Lesson(
             String id,
             String title,
@@ -57,7 +59,7 @@ public record Lesson(
             @Nullable Challenge challenge) {
         this(
                 id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
-                knows, challenge, null);
+                knows, challenge, null, List.of());
     }
 
     /// The cluster and the clients at the start of the lesson.
@@ -236,20 +238,26 @@ public record Lesson(
     public Lesson withChapters(List<Chapter> others) {
         return new Lesson(
                 id, title, summary, watchFor, level, tags, timings, topology, others, minutes,
-                knows, challenge, exercise);
+                knows, challenge, exercise, measures);
     }
 
     /// This lesson for students who know some terms.
     public Lesson knowing(List<Term> terms) {
         return new Lesson(
                 id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
-                terms, challenge, exercise);
+                terms, challenge, exercise, measures);
     }
 
-    private Lesson withTopology(Topology other) {
+    Lesson withChallenge(Challenge other) {
+        return new Lesson(
+                id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
+                knows, other, exercise, measures);
+    }
+
+    Lesson withTopology(Topology other) {
         return new Lesson(
                 id, title, summary, watchFor, level, tags, timings, other, chapters, minutes, knows,
-                challenge, exercise);
+                challenge, exercise, measures);
     }
 
     /// This lesson with the replicas of its topics on the same brokers as in a cluster that has
@@ -303,6 +311,17 @@ public record Lesson(
                 all.addAll(step.expectations);
             }
         }
+        return all;
+    }
+
+    /// What creates the topics and starts the clients of the topology, and then the actions of all
+    /// steps.
+    public List<Action> actions() {
+        List<Action> all = new ArrayList<>();
+        topology.topics.forEach(topic -> all.add(new Action.CreateTopic(topic)));
+        all.addAll(topology.clients.consumers);
+        all.addAll(topology.clients.producers);
+        chapters.forEach(chapter -> chapter.steps.forEach(step -> all.addAll(step.actions)));
         return all;
     }
 

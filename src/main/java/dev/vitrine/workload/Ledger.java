@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /// The fate of every record that the lesson's producers sent, and the records that the lesson's
@@ -37,15 +38,29 @@ public final class Ledger {
     /// Verdicts per entry; more are split into several entries.
     private static final int VERDICTS_MAX = 2_000;
 
+    private final LongSupplier nowMs;
     private final Object lock = new Object();
 
     /// Guarded by [#lock], like all fields below.
     private final LedgerState state = new LedgerState();
 
+    /// Not in the journal: only a live run is measured.
+    private final SendTimes times = new SendTimes();
+
     private Consumer<LedgerEntry> journal = entry -> {};
 
     /// Records that the last audit of a partition found although they were never acknowledged.
     private final Map<TopicPartition, Set<RecordId>> unacknowledged = new HashMap<>();
+
+    /// A ledger in which no time passes.
+    public Ledger() {
+        this(() -> 0);
+    }
+
+    /// @param nowMs the cluster's time
+    Ledger(LongSupplier nowMs) {
+        this.nowMs = nowMs;
+    }
 
     /// A record that a consumer read.
     public record Read(RecordId id, String topic, int partition, long offset) {}
@@ -131,21 +146,26 @@ public final class Ledger {
     ///
     /// @param key null for none
     RecordId sending(String producer, String topic, @Nullable String key) {
+        long atMs = nowMs.getAsLong();
         synchronized (lock) {
             RecordId id = state.nextOf(producer);
+            times.sent(id, atMs);
             enter(new LedgerEntry.Sent(producer, topic, key));
             return id;
         }
     }
 
     void acknowledged(RecordId id, int partition, long offset) {
+        long atMs = nowMs.getAsLong();
         synchronized (lock) {
+            times.acknowledged(id, atMs);
             enter(new LedgerEntry.Acknowledged(id, partition, offset));
         }
     }
 
     void failed(RecordId id, String error) {
         synchronized (lock) {
+            times.failed(id);
             enter(new LedgerEntry.Failed(id, error));
         }
     }
@@ -385,6 +405,20 @@ public final class Ledger {
     public Produced produced(String producer) {
         synchronized (lock) {
             return state.produced(producer);
+        }
+    }
+
+    /// The acknowledged records of a producer with their times, in the order of the answers.
+    public List<TimedRecord> times(String producer) {
+        synchronized (lock) {
+            return times.of(producer);
+        }
+    }
+
+    /// Whether a record that was sent at this time or later still waits for its answer.
+    public boolean hasPendingSince(long sinceMs) {
+        synchronized (lock) {
+            return times.hasPendingSince(sinceMs);
         }
     }
 

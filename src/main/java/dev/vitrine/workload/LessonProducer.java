@@ -475,7 +475,8 @@ public final class LessonProducer {
         byte[] value =
                 order.isTombstone()
                         ? null
-                        : id.value(content == null ? "" : content, plan.recordBytes());
+                        : id.value(
+                                content == null ? "" : content, plan.recordBytes(), plan.filling());
         ProducerRecord<String, byte[]> sent =
                 new ProducerRecord<>(plan.topic(), partition, clock.dateMs(), key, value);
         sent.headers().add(RUN_HEADER, run);

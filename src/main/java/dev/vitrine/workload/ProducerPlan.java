@@ -19,6 +19,7 @@ import java.util.TreeSet;
 /// @param values the contents of the records, used in turn; empty for records that only have an id,
 ///   at most [#KEYS_MAX]
 /// @param recordBytes minimum size of a value; the record's id needs some bytes
+/// @param filling what fills a value up to that size
 /// @param recordsPerSecond in the cluster's time; 0 sends only on request
 /// @param settings further settings of Kafka's producer, which override the lesson's
 public record ProducerPlan(
@@ -30,6 +31,7 @@ public record ProducerPlan(
         List<String> keys,
         List<String> values,
         int recordBytes,
+        Filling filling,
         double recordsPerSecond,
         Map<String, String> settings) {
     public static final int KEYS_MAX = 1_000;
@@ -65,6 +67,32 @@ public record ProducerPlan(
         }
         checkRate(recordsPerSecond);
         ClientSettings.checkProducer(settings);
+    }
+
+    /// A producer whose values are filled with dots.
+    public ProducerPlan(
+            String name,
+            String topic,
+            int partition,
+            String acks,
+            boolean idempotent,
+            List<String> keys,
+            List<String> values,
+            int recordBytes,
+            double recordsPerSecond,
+            Map<String, String> settings) {
+        this(
+                name,
+                topic,
+                partition,
+                acks,
+                idempotent,
+                keys,
+                values,
+                recordBytes,
+                Filling.DOTS,
+                recordsPerSecond,
+                settings);
     }
 
     /// A producer with Kafka's defaults (acks=all, idempotent) that sends on request.
@@ -107,6 +135,7 @@ public record ProducerPlan(
                 keys,
                 values,
                 recordBytes,
+                filling,
                 changedRate,
                 changedSettings);
     }

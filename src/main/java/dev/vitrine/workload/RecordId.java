@@ -23,6 +23,11 @@ public record RecordId(String producer, long number) implements Comparable<Recor
     ///
     /// @param content empty for none
     byte[] value(String content, int size) {
+        return value(content, size, Filling.DOTS);
+    }
+
+    /// The same with another filling.
+    byte[] value(String content, int size, Filling filling) {
         byte[] text =
                 (content.isEmpty() ? toString() : this + " " + content)
                         .getBytes(StandardCharsets.UTF_8);
@@ -30,8 +35,8 @@ public record RecordId(String producer, long number) implements Comparable<Recor
             return text;
         }
         byte[] value = Arrays.copyOf(text, size);
-        Arrays.fill(value, text.length, size, (byte) '.');
         value[text.length] = ' ';
+        filling.fill(value, text.length + 1, this);
         return value;
     }
 

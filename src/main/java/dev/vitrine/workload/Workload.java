@@ -30,7 +30,7 @@ public final class Workload implements AutoCloseable {
     private final Supplier<String> bootstrap;
     private final Clock clock;
     private final Consumer<Event> events;
-    private final Ledger ledger = new Ledger();
+    private final Ledger ledger;
     private final ConsumerHistory history = new ConsumerHistory();
     private final Administrator administrator;
     private final HandSender hand;
@@ -55,6 +55,7 @@ public final class Workload implements AutoCloseable {
         this.bootstrap = bootstrap;
         this.clock = clock;
         this.events = events;
+        this.ledger = new Ledger(clock::nowMs);
         this.administrator = new Administrator(bootstrap, clock);
         this.hand = new HandSender(bootstrap, clock);
         this.run = Long.toString(clock.nowMs(), BASE_36);

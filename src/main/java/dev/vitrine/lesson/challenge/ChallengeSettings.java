@@ -76,6 +76,7 @@ public final class ChallengeSettings {
                                         .toList());
             }
             case GROUP -> Integer.toString(consumers(of.name()).size());
+            case BROKERS -> "";
         };
     }
 
@@ -149,6 +150,7 @@ public final class ChallengeSettings {
             case PARTITION ->
                     List.of(new Action.Reassign(idOf(of.name()), ChangeableSetting.brokers(value)));
             case GROUP -> resize(of.name(), ChangeableSetting.number(value));
+            case BROKERS -> throw new IllegalArgumentException("a challenge changes no brokers");
         };
     }
 
@@ -287,6 +289,7 @@ public final class ChallengeSettings {
                 && back.keys().equals(now.keys())
                 && back.values().equals(now.values())
                 && back.recordBytes() == now.recordBytes()
+                && back.filling() == now.filling()
                 && back.recordsPerSecond() == now.recordsPerSecond()
                 && back.settings().equals(now.settings());
     }

@@ -24,12 +24,20 @@ record ClientFunctions(Snapshot snapshot, boolean hasProgram) {
     }
 
     private static long count(Function function, ClientView client, String word) {
-        return function == Function.ERRORS
-                ? client.errors().getOrDefault(word, 0L)
-                : client.requests().entrySet().stream()
-                        .filter(each -> KafkaNames.isSameApi(each.getKey(), word))
-                        .mapToLong(Map.Entry::getValue)
-                        .sum();
+        return switch (function) {
+            case ERRORS -> client.errors().getOrDefault(word, 0L);
+            case REQUESTS -> ofApi(client.requests(), word);
+            case REQUEST_BYTES -> ofApi(client.requestBytes(), word);
+            case RESPONSE_BYTES -> ofApi(client.responseBytes(), word);
+            default -> throw new IllegalArgumentException(function.name());
+        };
+    }
+
+    private static long ofApi(Map<String, Long> counts, String api) {
+        return counts.entrySet().stream()
+                .filter(each -> KafkaNames.isSameApi(each.getKey(), api))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 
     private boolean isProgram(String name) {

@@ -212,7 +212,15 @@ public final class ExpressionEvaluator {
             case FETCHES_FROM -> clients().fetchesFrom(name(arguments), partition(arguments, 1));
             case PREFERRED_READ_REPLICA ->
                     clients().preferredReadReplica(name(arguments), partition(arguments, 1));
-            case REQUESTS, ERRORS ->
+            case STORED_BYTES -> summed(name(arguments), PartitionView::appendedBytes);
+            case BATCH_RECORDS -> perBatch(name(arguments), PartitionView::appendedRecords);
+            case BATCH_BYTES -> perBatch(name(arguments), PartitionView::appendedBytes);
+            case LATENCY_MS, LATENCY_P99_MS, THROUGHPUT ->
+                    timed(function, name(arguments), Value.of(0));
+            case LATENCY_MS_AFTER, LATENCY_P99_MS_AFTER, THROUGHPUT_AFTER ->
+                    timed(function, name(arguments), computed(arguments, 1));
+            case PER -> MeasureFunctions.per(computed(arguments, 0), computed(arguments, 1));
+            case REQUESTS, REQUEST_BYTES, RESPONSE_BYTES, ERRORS ->
                     clients().ofClient(function, name(arguments), name(arguments, 1));
             case GAVE_UP -> clients().gaveUp(name(arguments));
             case GAVE_UP_WITH -> clients().gaveUp(name(arguments), name(arguments, 1));
@@ -297,6 +305,14 @@ public final class ExpressionEvaluator {
         return topic == null
                 ? Value.UNKNOWN
                 : Value.of(topic.partitions().stream().mapToLong(count).sum());
+    }
+
+    private Value perBatch(String topic, ToLongFunction<PartitionView> count) {
+        return MeasureFunctions.per(summed(topic, count), summed(topic, PartitionView::batches));
+    }
+
+    private Value timed(Function function, String producer, Value leftOut) {
+        return MeasureFunctions.ofTimes(function, input.ledger().times(producer), leftOut);
     }
 
     private static Value ofLog(Function function, @Nullable ReplicaView log) {

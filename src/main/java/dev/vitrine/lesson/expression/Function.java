@@ -308,6 +308,52 @@ public enum Function {
             "whether a client has stopped because of this exception",
             CLIENT,
             EXCEPTION),
+    REQUEST_BYTES(
+            "requestBytes",
+            NUMBER,
+            "the bytes of the requests of one API that a client has sent since its start",
+            CLIENT,
+            API),
+    RESPONSE_BYTES(
+            "responseBytes", NUMBER, "the bytes of the responses to these requests", CLIENT, API),
+    STORED_BYTES(
+            "storedBytes",
+            NUMBER,
+            "the bytes that the leaders of a topic have appended to their logs, after compression",
+            TOPIC),
+    BATCH_RECORDS(
+            "batchRecords",
+            NUMBER,
+            "the mean number of records in the batches of a topic, rounded",
+            TOPIC),
+    BATCH_BYTES(
+            "batchBytes",
+            NUMBER,
+            "the mean size of the batches of a topic in bytes, rounded",
+            TOPIC),
+    LATENCY_MS(
+            "latencyMs",
+            NUMBER,
+            "the median time from sending a record to its acknowledgement, with the wait in its"
+                    + " batch",
+            PRODUCER),
+    LATENCY_MS_AFTER(
+            "latencyMs", NUMBER, "the same, without this many first records", PRODUCER, COUNT),
+    LATENCY_P99_MS(
+            "latencyP99Ms",
+            NUMBER,
+            "the time within which 99 of 100 records were acknowledged",
+            PRODUCER),
+    LATENCY_P99_MS_AFTER(
+            "latencyP99Ms", NUMBER, "the same, without this many first records", PRODUCER, COUNT),
+    THROUGHPUT(
+            "throughput",
+            NUMBER,
+            "the acknowledged records per second, from the first send to the last answer",
+            PRODUCER),
+    THROUGHPUT_AFTER(
+            "throughput", NUMBER, "the same, without this many first records", PRODUCER, COUNT),
+    PER("per", NUMBER, "the first number divided by the second, rounded", COUNT, COUNT),
     METRIC_VALUE("metric", NUMBER, "the value of a Kafka metric, rounded", METRIC),
     HELD("held", NUMBER, "the number of requests and responses that are held"),
     HELD_OF(
@@ -450,10 +496,30 @@ public enum Function {
         };
     }
 
+    /// Whether [MeasureFunctions] or [ClientFunctions] measures it.
+    private boolean measures() {
+        return switch (this) {
+            case REQUEST_BYTES,
+                    RESPONSE_BYTES,
+                    STORED_BYTES,
+                    BATCH_RECORDS,
+                    BATCH_BYTES,
+                    LATENCY_MS,
+                    LATENCY_MS_AFTER,
+                    LATENCY_P99_MS,
+                    LATENCY_P99_MS_AFTER,
+                    THROUGHPUT,
+                    THROUGHPUT_AFTER,
+                    PER ->
+                    true;
+            default -> false;
+        };
+    }
+
     /// Whether `let` must not give this name to a value. Lessons are older than the functions of
-    /// exercises, and may use their names.
+    /// exercises and those that measure, and may use their names.
     public static boolean isReserved(String word) {
-        return called(word).stream().anyMatch(each -> !each.needsProgram());
+        return called(word).stream().anyMatch(each -> !each.needsProgram() && !each.measures());
     }
 
     public static List<String> all() {

@@ -19,6 +19,7 @@ import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
+import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
@@ -174,6 +175,9 @@ public final class ActionReader {
         String topic = existingTopic(fields, "topic");
         int partitions = symbols.partitions().getOrDefault(topic, 1);
         String acks = fields.text("acks");
+        if (fields.has("filling") && !fields.has("recordBytes")) {
+            throw fields.wrong("filling", "a filling needs recordBytes, the size of the values");
+        }
         try {
             ProducerPlan plan =
                     new ProducerPlan(
@@ -187,6 +191,7 @@ public final class ActionReader {
                             keys(fields),
                             fields.texts("values"),
                             fields.integer("recordBytes"),
+                            Filling.called(fields.text("filling")),
                             fields.number("recordsPerSecond"),
                             producerSettings(fields));
             plan.checkSettings();

@@ -20,6 +20,7 @@ import dev.vitrine.lesson.file.ObjectSchema.Kind.Text;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
 import dev.vitrine.workload.ProducerPlan;
@@ -107,6 +108,12 @@ public final class ActionSchema {
                             "recordBytes",
                             new Whole(0, ProducerPlan.RECORD_BYTES_MAX),
                             "The minimum size of a record's value, in bytes."),
+                    field(
+                            "filling",
+                            new OneOf(Stream.of(Filling.values()).map(Filling::word).toList())
+                                    .orElse(Filling.DOTS.word()),
+                            "What fills a value up to recordBytes. json compresses like real data,"
+                                    + " dots much better, random hardly. Default: dots."),
                     field(
                             "recordsPerSecond",
                             new Number(ProducerPlan.RECORDS_PER_SECOND_MAX),

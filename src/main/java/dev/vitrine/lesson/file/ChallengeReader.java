@@ -1,7 +1,5 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.config.Settings;
-import dev.vitrine.config.TopicSettings;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
@@ -14,12 +12,6 @@ import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.lesson.json.SpellingSuggestion;
-import dev.vitrine.workload.ConsumerPlan;
-import dev.vitrine.workload.ProducerPlan;
-import dev.vitrine.workload.WorkloadException;
-
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.ProducerConfig;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,8 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 
 /// Reads what a challenge has in place of chapters.
 final class ChallengeReader {
@@ -73,7 +63,7 @@ final class ChallengeReader {
         Owner owner = Owner.valueOf(kind.toUpperCase(Locale.ROOT));
         String name = fields.existingName(kind, kind, names(owner));
         String setting = fields.text("setting");
-        Collection<String> known = settings(owner);
+        Collection<String> known = ChangeableSetting.settingsOf(owner);
         if (!known.contains(setting)) {
             String hint =
                     known.size() == 1
@@ -84,7 +74,9 @@ final class ChallengeReader {
         }
         ChangeableSetting read =
                 new ChangeableSetting(owner, name, setting, fields.texts("values"));
-        read.values().forEach(value -> fields.check("values", () -> check(read, value)));
+        read.values()
+                .forEach(value ->
+                        fields.check("values", () -> read.check(value, topology.brokers())));
         if (mayChange.put(read.key(), read) != null) {
             throw fields.wrong("\"" + read.key() + "\" is in the list twice");
         }
@@ -105,6 +97,7 @@ final class ChallengeReader {
             case TOPIC -> topics.keySet();
             case PARTITION -> partitions();
             case GROUP -> groups;
+            case BROKERS -> List.of();
         };
     }
 
@@ -118,60 +111,12 @@ final class ChallengeReader {
         return all;
     }
 
-    private static Collection<String> settings(Owner owner) {
-        return switch (owner) {
-            case PRODUCER ->
-                    with(
-                            ProducerConfig.configNames(),
-                            ChangeableSetting.ACKS,
-                            ChangeableSetting.KEYS);
-            case CONSUMER -> with(ConsumerConfig.configNames(), ChangeableSetting.COMMIT);
-            case TOPIC -> with(TopicSettings.ALL.keySet(), ChangeableSetting.PARTITIONS);
-            case PARTITION -> List.of(ChangeableSetting.REPLICAS);
-            case GROUP -> List.of(ChangeableSetting.CONSUMERS);
-        };
-    }
-
-    private static Set<String> with(Collection<String> names, String... more) {
-        Set<String> all = new TreeSet<>(names);
-        all.addAll(List.of(more));
-        return all;
-    }
-
-    /// Checks that the owner of a setting can have a value.
-    private void check(ChangeableSetting setting, String value) {
-        switch (setting.owner()) {
-            case PRODUCER -> setting.in(ProducerPlan.of(setting.name(), "any"), value);
-            case CONSUMER -> setting.in(ConsumerPlan.of(setting.name(), "any", "any"), value);
-            case GROUP -> ChangeableSetting.number(value);
-            case TOPIC -> {
-                if (setting.setting().equals(ChangeableSetting.PARTITIONS)) {
-                    ChangeableSetting.number(value);
-                } else {
-                    Settings.ofTopic(Map.of(setting.setting(), value), Settings.ofBroker(Map.of()));
-                }
-            }
-            case PARTITION -> {
-                List<Integer> brokers = ChangeableSetting.brokers(value);
-                if (brokers.isEmpty()
-                        || new TreeSet<>(brokers).size() < brokers.size()
-                        || brokers.stream().anyMatch(each -> each > topology.brokers())) {
-                    throw new WorkloadException(
-                            "\""
-                                    + value
-                                    + "\" must list different brokers from 1 to "
-                                    + topology.brokers());
-                }
-            }
-        }
-    }
-
     private Map<String, String> solution(SchemaFields fields) {
         Map<String, String> solution =
                 ChallengeSolution.read(source, fields.required("solution"), mayChange);
         solution.forEach((key, value) -> {
             ChangeableSetting setting = Objects.requireNonNull(mayChange.get(key));
-            fields.check("solution", () -> check(setting, value));
+            fields.check("solution", () -> setting.check(value, topology.brokers()));
         });
         return solution;
     }

@@ -117,7 +117,8 @@ public final class LessonReader {
                 fields.integer("minutes"),
                 fields.has("knows") ? StepReader.terms(fields, "knows") : null,
                 challenge,
-                exercise);
+                exercise,
+                fields.parts("measures", steps::measure));
     }
 
     private Topology topology(SchemaFields fields) {

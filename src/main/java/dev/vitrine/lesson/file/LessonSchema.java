@@ -41,6 +41,7 @@ public final class LessonSchema {
     private static final int MINUTES_MAX = 240;
     private static final int SETTINGS_MAX = 8;
     private static final int VALUES_MAX = 10;
+    private static final int MEASURES_MAX = 8;
     static final int HINTS_MAX = 5;
 
     private static final Kind CONDITION =
@@ -320,6 +321,7 @@ public final class LessonSchema {
                     "changeableSetting",
                     "a setting that the student may change",
                     Stream.of(Owner.values())
+                            .filter(each -> each != Owner.BROKERS)
                             .map(each -> each.name().toLowerCase(Locale.ROOT))
                             .toList(),
                     field("producer", new Text(), "The producer that has the setting."),
@@ -379,6 +381,14 @@ public final class LessonSchema {
                             "Why the cluster passes, in one or two sentences, for a student who has"
                                     + " solved the challenge."));
 
+    private static final ObjectSchema MEASURE =
+            object(
+                    "measure",
+                    "a measure",
+                    required("label", new Prose(), "What is measured, in a few words."),
+                    required("value", NUMBER, "The number. It is taken at the end of the lesson."),
+                    field("unit", new Prose(), "The unit of the number, such as ms or bytes."));
+
     private static final Kind TIMINGS =
             new OneOf(Stream.of(TimingPreset.values()).map(TimingPreset::word).toList())
                     .orElse(TimingPreset.CLASSROOM.word());
@@ -432,6 +442,11 @@ public final class LessonSchema {
                             "topology",
                             new Part(TOPOLOGY),
                             "The cluster and the clients at the start of the lesson."),
+                    field(
+                            "measures",
+                            new Items(new Part(MEASURE), 1, MEASURES_MAX),
+                            "What vitrine compare measures when it plays the lesson with different"
+                                    + " values of a setting."),
                     field(
                             "chapters",
                             new Items(new Part(CHAPTER), 1, CHAPTERS_MAX),

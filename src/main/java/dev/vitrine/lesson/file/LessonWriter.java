@@ -18,6 +18,7 @@ import dev.vitrine.lesson.Lesson.Clients;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Spot;
@@ -72,6 +73,7 @@ public final class LessonWriter {
         } else {
             write(json.part("challenge"), lesson.challenge(), lesson.chapters().getFirst());
         }
+        json.parts("measures", lesson.measures(), LessonWriter::write);
         markUnknownTopics(json.node());
         return json.text();
     }
@@ -115,6 +117,12 @@ public final class LessonWriter {
         Clients clients = topology.clients();
         json.parts("producers", clients.producers(), (part, start) -> write(part, start.plan()));
         json.parts("consumers", clients.consumers(), (part, start) -> write(part, start.plan()));
+    }
+
+    private static void write(FieldWriter json, Measure measure) {
+        json.put("label", measure.label());
+        json.put("value", measure.value().toString());
+        json.put("unit", measure.unit());
     }
 
     private static void write(FieldWriter json, Chapter chapter) {
@@ -417,6 +425,9 @@ public final class LessonWriter {
         json.put("keys", plan.keys());
         json.put("values", plan.values());
         json.put("recordBytes", plan.recordBytes());
+        if (plan.recordBytes() > 0) {
+            json.put("filling", plan.filling().word());
+        }
         json.put("recordsPerSecond", plan.recordsPerSecond());
         json.put("transactionalId", plan.transactionalId());
         json.put("settings", plan.with(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "").settings());

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Expectation.When;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
@@ -213,6 +214,11 @@ final class StepReader {
             case "broker" -> new Question.OfBroker(words, number(fields, "broker"));
             default -> new Question.OfChoice(words, fields.parts("choices", this::choice));
         };
+    }
+
+    /// After all steps, because it can use their names.
+    Measure measure(SchemaFields fields) {
+        return new Measure(fields.text("label"), number(fields, "value"), fields.text("unit"));
     }
 
     private ParsedExpression number(SchemaFields fields, String name) {

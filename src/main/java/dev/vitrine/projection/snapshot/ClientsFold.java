@@ -323,6 +323,7 @@ public final class ClientsFold implements Copyable {
         }
         client.gaveUp = false;
         client.requests.add(event.api());
+        client.requestBytes.add(event.api(), event.bytes());
         LinkFold link = client.link(event.node());
         link.lastApi = event.api();
         link.lastAtMs = event.atMs();
@@ -345,6 +346,9 @@ public final class ClientsFold implements Copyable {
 
     public void answered(Event.ResponseSent event) {
         Client client = event.toNode() == Event.OUTSIDE ? clients.get(event.clientId()) : null;
+        if (client != null) {
+            client.responseBytes.add(event.api(), event.bytes());
+        }
         if (client != null && event.hasError()) {
             client.errors.add(event.error());
         }
@@ -450,6 +454,8 @@ public final class ClientsFold implements Copyable {
         @Nullable Consumed consumed;
         Map<TopicPartition, Integer> readReplicas = Map.of();
         final Counts requests = new Counts();
+        final Counts requestBytes = new Counts();
+        final Counts responseBytes = new Counts();
         final Counts errors = new Counts();
 
         /// @param outside null for a client of the app
@@ -500,6 +506,8 @@ public final class ClientsFold implements Copyable {
                     consumed,
                     readReplicas,
                     requests.view(),
+                    requestBytes.view(),
+                    responseBytes.view(),
                     errors.view(),
                     delivery,
                     runs.view(name, produces, itsGroup),
@@ -513,7 +521,11 @@ public final class ClientsFold implements Copyable {
         private @Nullable Map<String, Long> view;
 
         void add(String name) {
-            counts.merge(name, 1L, Long::sum);
+            add(name, 1);
+        }
+
+        void add(String name, long amount) {
+            counts.merge(name, amount, Long::sum);
             view = null;
         }
 

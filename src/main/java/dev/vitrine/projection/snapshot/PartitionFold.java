@@ -40,6 +40,8 @@ final class PartitionFold implements Copyable {
     private int recordsPerSecond;
     private long batches;
     private long suppressedBatches;
+    private long appendedRecords;
+    private long appendedBytes;
     private PartitionPast past = PartitionPast.NONE;
     private @Nullable PartitionView view;
 
@@ -175,7 +177,9 @@ final class PartitionFold implements Copyable {
     }
 
     /// By the leader.
-    void appended(long atMs, int records, int inBatches) {
+    void appended(long atMs, int records, int inBatches, int bytes) {
+        appendedRecords += records;
+        appendedBytes += bytes;
         batches += inBatches;
         rate.add(atMs, records);
         recordsPerSecond = rate.perSecond(atMs);
@@ -230,6 +234,8 @@ final class PartitionFold implements Copyable {
                             recordsPerSecond,
                             batches,
                             suppressedBatches,
+                            appendedRecords,
+                            appendedBytes,
                             past);
             view = made;
         }

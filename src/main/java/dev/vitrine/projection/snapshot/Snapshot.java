@@ -260,6 +260,8 @@ public record Snapshot(
     /// @param recordsPerSecond appended by leaders, in the second before the last append
     /// @param batches appended by leaders since the first event
     /// @param suppressedBatches batches that came again since then, and were not stored twice
+    /// @param appendedRecords in the appended batches, with the markers of transactions
+    /// @param appendedBytes of the appended batches, as they are stored
     public record PartitionView(
             TopicPartition id,
             List<Integer> replicas,
@@ -275,6 +277,8 @@ public record Snapshot(
             int recordsPerSecond,
             long batches,
             long suppressedBatches,
+            long appendedRecords,
+            long appendedBytes,
             PartitionPast past) {
         /// The first of the replicas, which usually leads; -1 when there are none.
         public int preferredLeader() {
@@ -309,6 +313,8 @@ public record Snapshot(
                     recordsPerSecond,
                     batches,
                     suppressedBatches,
+                    appendedRecords,
+                    appendedBytes,
                     past);
         }
 
@@ -498,6 +504,8 @@ public record Snapshot(
     /// @param readReplicas its preferred read replicas, for partitions that it does not read from
     ///   the leader
     /// @param requests how many the brokers received from it, by Kafka's names of their APIs
+    /// @param requestBytes the size of these requests
+    /// @param responseBytes the size of their responses
     /// @param errors how many responses had an error, by Kafka's names of the first error in each
     /// @param delivery what became of a producer's newest send
     /// @param outside null for a client of the app
@@ -519,6 +527,8 @@ public record Snapshot(
             @Nullable Consumed consumed,
             Map<TopicPartition, Integer> readReplicas,
             Map<String, Long> requests,
+            Map<String, Long> requestBytes,
+            Map<String, Long> responseBytes,
             Map<String, Long> errors,
             Delivery delivery,
             ClientRun run,
@@ -574,6 +584,8 @@ public record Snapshot(
                     read,
                     readReplicas,
                     requests,
+                    requestBytes,
+                    responseBytes,
                     errors,
                     delivery,
                     run,

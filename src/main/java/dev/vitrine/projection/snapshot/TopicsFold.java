@@ -203,7 +203,7 @@ public final class TopicsFold implements Copyable {
                 recordsAppended += count;
                 appendRate.add(event.atMs(), count);
             }
-            partition.appended(event.atMs(), count, event.batches());
+            partition.appended(event.atMs(), count, event.batches(), event.bytes());
         } else if (topic != null) {
             topic.partition(event.partition()).copied(event);
         }

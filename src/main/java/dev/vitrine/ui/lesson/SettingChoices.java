@@ -129,6 +129,7 @@ final class SettingChoices extends VBox {
             case TOPIC -> english("Topic %s");
             case PARTITION -> english("Partition %s");
             case GROUP -> english("Group %s");
+            case BROKERS -> english("all brokers");
         };
     }
 

@@ -202,6 +202,7 @@ public final class Forms {
                             keyList(),
                             base.values(),
                             recordBytes,
+                            base.filling(),
                             recordsPerSecond,
                             base.settings());
             for (FormSetting each : FormSetting.OF_PRODUCER) {

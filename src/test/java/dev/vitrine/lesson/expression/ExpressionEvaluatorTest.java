@@ -122,6 +122,10 @@ final class ExpressionEvaluatorTest {
         projector.apply(new Event.DuplicateBatchReceived(1, 1, "orders", 0, 3, 4));
 
         assertHolds("batches(orders) == 2 and suppressed(orders) == 1");
+        assertHolds("storedBytes(orders) == 100");
+        assertHolds("batchRecords(orders) == 3 and batchBytes(orders) == 50");
+        assertHolds("per(storedBytes(orders), 6) == 17");
+        assertUnknown("per(storedBytes(orders), 0) == 0");
     }
 
     @Test
@@ -355,6 +359,8 @@ final class ExpressionEvaluatorTest {
 
         assertHolds("requests(app, PRODUCE) == 2 and errors(app, NOT_ENOUGH_REPLICAS) == 1");
         assertHolds("errors(app, NOT_LEADER_OR_FOLLOWER) == 0");
+        assertHolds("requestBytes(app, PRODUCE) == 200 and requestBytes(app, FETCH) == 0");
+        assertHolds("responseBytes(app, PRODUCE) == 100");
     }
 
     @Test

@@ -35,6 +35,8 @@ class LogScrollTest {
                 rate,
                 0,
                 0,
+                0,
+                0,
                 PartitionPast.NONE);
     }
 

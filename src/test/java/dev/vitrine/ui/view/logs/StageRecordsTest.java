@@ -95,6 +95,8 @@ class StageRecordsTest {
                 0,
                 0,
                 0,
+                0,
+                0,
                 PartitionPast.NONE);
     }
 
