@@ -11,14 +11,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -33,9 +37,14 @@ import java.util.stream.Stream;
                     + " has the student's first answer to each question. Files with a mistake are"
                     + " left out; then the exit code is 1.")
 final class Answers implements Callable<Integer> {
+    /// How deep, and at how many entries, a folder is searched.
+    private static final int DEPTH_MAX = 8;
+
+    private static final int FILES_MAX = 10_000;
+
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
-    @Parameters(arity = "1..*", paramLabel = "FILE", description = "The files of the students.")
+    @Parameters(arity = "1..*", paramLabel = "FILE", description = "The files of the students, or folders with them.")
     private List<Path> files = List.of();
 
     @Option(
@@ -49,8 +58,12 @@ final class Answers implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
+    /// The files that were found in a folder.
+    private final Set<Path> inFolders = new HashSet<>();
+
     @Override
     public Integer call() {
+        files = files.stream().flatMap(each -> filesIn(each).stream()).toList();
         for (Path file : Stream.concat(files.stream(), lessons.stream()).toList()) {
             if (!Files.isRegularFile(file)) {
                 throw new CommandException("there is no file " + file);
@@ -62,7 +75,8 @@ final class Answers implements Callable<Integer> {
             try {
                 sheets.add(AnswerSheet.read(file));
             } catch (LessonFileException e) {
-                mistakes.add(printable(String.valueOf(e.getMessage())));
+                String place = inFolders.contains(file) ? " (in " + file.getParent() + ")" : "";
+                mistakes.add(printable(e.getMessage() + place));
             }
         }
         PrintWriter err = spec.commandLine().getErr();
@@ -71,13 +85,39 @@ final class Answers implements Callable<Integer> {
             return ExitCodes.REJECTED;
         }
         try {
-            print(students(sheets));
+            SchoolClass students = students(sheets);
+            print(students);
         } catch (LessonFileException e) {
             err.println(printable(String.valueOf(e.getMessage())));
             return ExitCodes.REJECTED;
         }
         mistakes.forEach(mistake -> err.println("Left out: " + mistake));
         return mistakes.isEmpty() ? 0 : ExitCodes.FAILED;
+    }
+
+    /// Learning platforms unpack to a folder for each student. Hidden files are left out.
+    private List<Path> filesIn(Path path) {
+        if (!Files.isDirectory(path)) {
+            return List.of(path);
+        }
+        try (Stream<Path> walk = Files.walk(path.resolve("."), DEPTH_MAX)) {
+            List<Path> all = walk.limit(FILES_MAX + 1L).map(Path::normalize).toList();
+            if (all.size() > FILES_MAX) {
+                throw new CommandException(path + " has more than " + FILES_MAX + " files");
+            }
+            List<Path> found = all.stream().filter(Files::isRegularFile).filter(this::isHandedIn).sorted().toList();
+            if (found.isEmpty()) {
+                throw new CommandException("there are no files in " + path);
+            }
+            found.stream().filter(file -> file.getParent() != null).forEach(inFolders::add);
+            return found;
+        } catch (IOException | UncheckedIOException e) {
+            throw new CommandException("cannot read " + path + ": " + e.getMessage());
+        }
+    }
+
+    private boolean isHandedIn(Path file) {
+        return !String.valueOf(file.getFileName()).startsWith(".");
     }
 
     /// @throws LessonFileException if a lesson has a mistake
@@ -97,8 +137,7 @@ final class Answers implements Callable<Integer> {
         SchoolClass students = new SchoolClass();
         for (AnswerSheet sheet : sheets) {
             students.add(
-                    new AnswerSheet(
-                            sheet.name(),
+                    sheet.withAnswers(
                             sheet.answers().stream().map(numbers::complete).toList()));
         }
         return students;

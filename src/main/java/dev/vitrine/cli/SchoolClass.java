@@ -76,7 +76,10 @@ final class SchoolClass {
     private static AnswerSheet joined(AnswerSheet one, AnswerSheet other) {
         Map<String, Entry> answers = byStep(one);
         byStep(other).forEach(answers::putIfAbsent);
-        return new AnswerSheet(one.name(), List.copyOf(answers.values()));
+        boolean isLater =
+                other.date() != null && (one.date() == null || other.date().isAfter(one.date()));
+        AnswerSheet latest = isLater ? other : one;
+        return latest.signed(one.name(), latest.date()).withAnswers(List.copyOf(answers.values()));
     }
 
     /// One for each student.

@@ -13,6 +13,8 @@ import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.Catalogue.Entry;
 
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -77,10 +79,16 @@ record LessonViewActions(
 
     @Override
     public void saveAnswers(String name) {
-        exports.save(
-                say("Answers"),
-                AnswerSheet.fileName(name),
-                new AnswerSheet(name, firstAnswers()).write());
+        OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault()).withNano(0);
+        AnswerSheet sheet = lessons.sheet().signed(name, now);
+        if (exports.save(say("Answers"), AnswerSheet.fileName(name), sheet.write())) {
+            lessons.work().saved(sheet);
+        }
+    }
+
+    @Override
+    public boolean isWorkSaved() {
+        return lessons.work().isSaved(lessons.sheet());
     }
 
     @Override

@@ -16,8 +16,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// The command `answers`.
 final class AnswersTest {
@@ -109,6 +111,21 @@ final class AnswersTest {
                         "",
                         "Several files are from Ann. They count as one student.",
                         "Several students are called Ann: their files have different answers.");
+    }
+
+    @Test
+    void folderIsReadWithItsSubfolders() throws IOException {
+        Files.createDirectory(folder.resolve("sub"));
+        sheet("a", "=1+1", answer("1.1", "5", false));
+        var full = new AnswerSheet("Jürgen", "", OffsetDateTime.parse("2026-10-05T14:30:01Z"), List.of(answer("1.1", "3", true)), List.of("x"), List.of(new AnswerSheet.Solution("c", Map.of("shop acks", "all"))), List.of(new AnswerSheet.Tests("e", 2, 3)));
+        Files.writeString(folder.resolve("sub/answers.json"), full.write());
+        Files.writeString(folder.resolve("sub/notes.txt"), "Hello");
+
+        assertThat(answers(folder.toString())).isEqualTo(ExitCodes.FAILED);
+
+        assertThat(out.toString()).startsWith("Answers of 2 students");
+        assertThat(AnswerSheet.read("a.json", full.write())).isEqualTo(full);
+        assertThat(err.toString()).startsWith("Left out: notes.txt").contains("sub)");
     }
 
     /// One broken file must not keep a teacher from reading the others.

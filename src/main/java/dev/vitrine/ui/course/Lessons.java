@@ -206,7 +206,7 @@ public final class Lessons {
         showWelcome(model.welcomeProperty().get() != null);
     }
 
-    private StudentWork work() {
+    public StudentWork work() {
         return preferences.work();
     }
 
@@ -318,6 +318,10 @@ public final class Lessons {
                 work().progress(name(file))
                         .and(new Progress(chapter, model.chapters().size(), done));
         work().progress(name(file), now);
+        if (done && model.challenge().hasVerdict()) {
+            Map<String, String> settings = model.challenge().valuesProperty().get();
+            work().solution(new AnswerSheet.Solution(Catalogue.idOf(file), settings));
+        }
         Catalogue all = catalogue.get();
         if (all != null) {
             catalogue.set(all.with(file, now));
@@ -346,12 +350,35 @@ public final class Lessons {
         return work().answers();
     }
 
-    /// Deletes the stored answers, because another student uses the computer.
+    /// All that the student has done, without a name and a date.
+    public AnswerSheet sheet() {
+        List<String> finished = new ArrayList<>();
+        List<AnswerSheet.Tests> exercises = new ArrayList<>();
+        Catalogue all = catalogue.get();
+        for (Part part : all == null ? List.<Part>of() : all.parts()) {
+            for (Entry each : part.lessons()) {
+                Progress kept = work().progress(name(each.file()));
+                if (each.isExercise() && kept.chapters() > 0) {
+                    int passed = Math.min(kept.chapter(), kept.chapters());
+                    exercises.add(new AnswerSheet.Tests(each.id(), passed, kept.chapters()));
+                } else if (kept.done()) {
+                    finished.add(each.id());
+                }
+            }
+        }
+        return new AnswerSheet(
+                "", "", null, firstAnswers(), finished, work().solutions(), exercises);
+    }
+
+    /// Deletes the stored answers, solutions and progress, because another student uses the computer.
     ///
     /// @param keepsRun whether the answers since the lesson last started are the new student's
     public void forgetAnswers(boolean keepsRun) {
         work().forget();
+        preferences.forgetCommands();
+        list();
         if (keepsRun) {
+            keepProgress();
             answersOfRun.forEach(work()::answer);
         }
     }

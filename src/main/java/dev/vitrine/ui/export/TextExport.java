@@ -18,12 +18,11 @@ public record TextExport(FilePrompt files, Notifications notifications) {
     ///
     /// @param kind the file type's name
     /// @param fileName suggested name with the type's ending
-    public void save(String kind, String fileName, String text) {
+    /// @return whether the file was written
+    public boolean save(String kind, String fileName, String text) {
         String ending = "*" + fileName.substring(fileName.lastIndexOf('.'));
         Path to = files.toWrite(new ExtensionFilter(kind, ending), fileName);
-        if (to != null) {
-            write(to, text);
-        }
+        return to != null && write(to, text);
     }
 
     /// @return whether the file was written

@@ -58,7 +58,7 @@ final class AnswerSaving extends VBox {
                         right(here), here.size(), right(all), all.size()),
                 name,
                 button("save-answers", english("Save my answers…"), this::save),
-                button("other-student", english("Another student…"), this::offerToDelete));
+                button("other-student", english("Next student…"), this::offerToDelete));
     }
 
     private static long right(List<AnswerSheet.Entry> answers) {
@@ -68,9 +68,7 @@ final class AnswerSaving extends VBox {
     private void offerToDelete() {
         Button cancel = button("keep-answers", english("Delete nothing"), this::offerToSave);
         show(
-                say(
-                        "Delete the answers that this computer has stored for all lessons? Saved"
-                                + " files stay."),
+                say(actions.isWorkSaved() ? "Delete all answers, solutions and progress from this computer? Saved files stay." : "Delete all answers, solutions and progress from this computer? Some of this work is not saved in a file."),
                 button("delete-answers", english("Delete all and start again"), this::startAfresh),
                 button("keep-run", english("Keep only the answers of this run"), this::keepRun),
                 cancel);

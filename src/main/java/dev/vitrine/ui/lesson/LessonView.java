@@ -101,7 +101,10 @@ public final class LessonView extends BorderPane {
         /// What [#saveAnswers] saves: the first answer to each question.
         List<AnswerSheet.Entry> firstAnswers();
 
-        /// Deletes these answers, for another student.
+        /// Whether the file that was saved last has all of the work.
+        boolean isWorkSaved();
+
+        /// Deletes these answers and the progress, for another student.
         ///
         /// @param keepsRun whether the answers since the lesson last started stay
         void forgetAnswers(boolean keepsRun);
