@@ -34,6 +34,7 @@ final class TextsTest {
             Set.of(
                     "PreferencesFile",
                     "WindowPreferences",
+                    "StudentWork",
                     "SvgPainter",
                     "Html",
                     "MermaidSequence",
