@@ -1,9 +1,13 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.csv.CsvFile;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.live.FileErrors;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,6 +26,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -44,7 +49,10 @@ final class Answers implements Callable<Integer> {
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
-    @Parameters(arity = "1..*", paramLabel = "FILE", description = "The files of the students, or folders with them.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "The files of the students, or folders with them.")
     private List<Path> files = List.of();
 
     @Option(
@@ -55,6 +63,12 @@ final class Answers implements Callable<Integer> {
                             + " older versions need it to count an answer as the same in all"
                             + " languages. May be repeated.")
     private List<Path> lessons = new ArrayList<>();
+
+    @Option(
+            names = "--csv",
+            paramLabel = "FILE",
+            description = "Write one row for each student, for a spreadsheet.")
+    private @Nullable Path csv;
 
     @Spec private CommandSpec spec;
 
@@ -87,6 +101,9 @@ final class Answers implements Callable<Integer> {
         try {
             SchoolClass students = students(sheets);
             print(students);
+            if (csv != null) {
+                write(students, csv);
+            }
         } catch (LessonFileException e) {
             err.println(printable(String.valueOf(e.getMessage())));
             return ExitCodes.REJECTED;
@@ -105,7 +122,12 @@ final class Answers implements Callable<Integer> {
             if (all.size() > FILES_MAX) {
                 throw new CommandException(path + " has more than " + FILES_MAX + " files");
             }
-            List<Path> found = all.stream().filter(Files::isRegularFile).filter(this::isHandedIn).sorted().toList();
+            List<Path> found =
+                    all.stream()
+                            .filter(Files::isRegularFile)
+                            .filter(this::isHandedIn)
+                            .sorted()
+                            .toList();
             if (found.isEmpty()) {
                 throw new CommandException("there are no files in " + path);
             }
@@ -117,7 +139,42 @@ final class Answers implements Callable<Integer> {
     }
 
     private boolean isHandedIn(Path file) {
-        return !String.valueOf(file.getFileName()).startsWith(".");
+        boolean isTable =
+                csv != null
+                        && file.toAbsolutePath()
+                                .normalize()
+                                .equals(csv.toAbsolutePath().normalize());
+        return !isTable && !String.valueOf(file.getFileName()).startsWith(".");
+    }
+
+    private static void write(SchoolClass students, Path to) {
+        List<List<?>> rows = new ArrayList<>();
+        rows.add(
+                List.of(
+                        "name",
+                        "date",
+                        "right",
+                        "answered",
+                        "lessons finished",
+                        "challenges solved",
+                        "tests passed"));
+        for (AnswerSheet each : students.sheets()) {
+            rows.add(
+                    List.of(
+                            each.name(),
+                            Objects.toString(each.date(), ""),
+                            each.right(),
+                            each.answers().size(),
+                            each.finished().size(),
+                            each.challenges().size(),
+                            each.exercises().stream().mapToInt(AnswerSheet.Tests::passed).sum()));
+        }
+        try {
+            CsvFile.write(to, rows);
+        } catch (IOException e) {
+            throw new CommandException(
+                    "cannot write to " + to + ": " + FileErrors.whyNotWritten(e));
+        }
     }
 
     /// @throws LessonFileException if a lesson has a mistake
@@ -137,8 +194,7 @@ final class Answers implements Callable<Integer> {
         SchoolClass students = new SchoolClass();
         for (AnswerSheet sheet : sheets) {
             students.add(
-                    sheet.withAnswers(
-                            sheet.answers().stream().map(numbers::complete).toList()));
+                    sheet.withAnswers(sheet.answers().stream().map(numbers::complete).toList()));
         }
         return students;
     }

@@ -114,17 +114,26 @@ final class AnswersTest {
     }
 
     @Test
-    void folderIsReadWithItsSubfolders() throws IOException {
+    void folderGivesARowForEachStudent() throws IOException {
         Files.createDirectory(folder.resolve("sub"));
         sheet("a", "=1+1", answer("1.1", "5", false));
-        var full = new AnswerSheet("Jürgen", "", OffsetDateTime.parse("2026-10-05T14:30:01Z"), List.of(answer("1.1", "3", true)), List.of("x"), List.of(new AnswerSheet.Solution("c", Map.of("shop acks", "all"))), List.of(new AnswerSheet.Tests("e", 2, 3)));
+        var full =
+                new AnswerSheet(
+                        "Jürgen",
+                        "",
+                        OffsetDateTime.parse("2026-10-05T14:30:01Z"),
+                        List.of(answer("1.1", "3", true)),
+                        List.of("x"),
+                        List.of(new AnswerSheet.Solution("c", Map.of("shop acks", "all"))),
+                        List.of(new AnswerSheet.Tests("e", 2, 3)));
         Files.writeString(folder.resolve("sub/answers.json"), full.write());
         Files.writeString(folder.resolve("sub/notes.txt"), "Hello");
+        Path csv = folder.resolve("class.csv");
 
-        assertThat(answers(folder.toString())).isEqualTo(ExitCodes.FAILED);
+        assertThat(answers(folder.toString(), "--csv", csv.toString())).isEqualTo(ExitCodes.FAILED);
 
-        assertThat(out.toString()).startsWith("Answers of 2 students");
-        assertThat(AnswerSheet.read("a.json", full.write())).isEqualTo(full);
+        assertThat(Files.readString(csv).replace(';', ',').lines().skip(1))
+                .containsExactly("'=1+1,,0,1,0,0,0", "Jürgen,2026-10-05T14:30:01Z,1,1,1,1,2");
         assertThat(err.toString()).startsWith("Left out: notes.txt").contains("sub)");
     }
 

@@ -370,7 +370,8 @@ public final class Lessons {
                 "", "", null, firstAnswers(), finished, work().solutions(), exercises);
     }
 
-    /// Deletes the stored answers, solutions and progress, because another student uses the computer.
+    /// Deletes the stored answers, solutions and progress, because another student uses the
+    /// computer.
     ///
     /// @param keepsRun whether the answers since the lesson last started are the new student's
     public void forgetAnswers(boolean keepsRun) {

@@ -68,7 +68,12 @@ final class AnswerSaving extends VBox {
     private void offerToDelete() {
         Button cancel = button("keep-answers", english("Delete nothing"), this::offerToSave);
         show(
-                say(actions.isWorkSaved() ? "Delete all answers, solutions and progress from this computer? Saved files stay." : "Delete all answers, solutions and progress from this computer? Some of this work is not saved in a file."),
+                say(
+                        actions.isWorkSaved()
+                                ? "Delete all answers, solutions and progress from this computer?"
+                                        + " Saved files stay."
+                                : "Delete all answers, solutions and progress from this computer?"
+                                        + " Some of this work is not saved in a file."),
                 button("delete-answers", english("Delete all and start again"), this::startAfresh),
                 button("keep-run", english("Keep only the answers of this run"), this::keepRun),
                 cancel);
