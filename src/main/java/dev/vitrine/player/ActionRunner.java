@@ -79,6 +79,17 @@ final class ActionRunner {
                 .toList();
     }
 
+    /// Call it before the actions run. A producer that is paused right after its start sends no
+    /// record in between, however slow the computer is.
+    void prepare(List<Action> actions) {
+        for (int i = 0; i + 1 < actions.size(); i++) {
+            if (actions.get(i) instanceof Action.StartProducer(var plan)
+                    && actions.get(i + 1).equals(new Action.PauseClient(plan.name()))) {
+                executor.holdRate(plan.name());
+            }
+        }
+    }
+
     /// Announces and runs an action of the lesson.
     void announce(Action action, Audience audience) throws InterruptedException {
         if (!hasEffect(action)) {

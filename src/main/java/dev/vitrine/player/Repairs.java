@@ -172,6 +172,7 @@ final class Repairs {
             return false;
         }
         actionLog.add(new ActionLog.Repaired(cluster.clock().nowMs()));
+        runner.prepare(repairs);
         try {
             for (Action repair : repairs) {
                 runner.announce(repair, audience);

@@ -57,6 +57,7 @@ final class StepActions {
 
     /// Runs the actions that a lesson begins with.
     void setUp(List<Action> actions, Audience audience) throws InterruptedException {
+        runner.prepare(actions);
         for (Action action : actions) {
             repairs.untilDone(() -> runner.perform(action, audience), failed(action), audience);
         }
@@ -117,6 +118,7 @@ final class StepActions {
                 step.guidance().isStudentsTurn() ? takeTurn(step, audience) : step.actions();
         runner.showOutputs(audience);
         repairBefore(left, audience);
+        runner.prepare(left);
         for (Action action : left) {
             for (Action each : resolve(action, audience)) {
                 repairs.untilDone(() -> runner.announce(each, audience), failed(each), audience);

@@ -30,6 +30,7 @@ final class TrialRun {
             for (Binding binding : control.lets()) {
                 observer.name(binding.name(), observer.facts().value(binding.value().expression()));
             }
+            runner.prepare(control.actions());
             for (Action action : control.actions()) {
                 for (Action each : runner.resolve(action)) {
                     runner.execute(each, false);

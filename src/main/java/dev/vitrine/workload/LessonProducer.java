@@ -88,6 +88,9 @@ public final class LessonProducer {
     /// Whether the rate is paused.
     private boolean paused;
 
+    /// Whether the rate waits for the first call of [#setPaused].
+    private boolean isRateHeld;
+
     /// When the rate started, and how many records it has sent since then.
     private long ratedFromMs;
 
@@ -135,7 +138,11 @@ public final class LessonProducer {
         this.thread = ClusterTime.newThread("producer-" + plan.name(), this::run);
     }
 
-    void start() {
+    /// @param holdsRate whether it sends nothing by itself until it is paused or resumed
+    void start(boolean holdsRate) {
+        synchronized (lock) {
+            isRateHeld = holdsRate;
+        }
         thread.start();
     }
 
@@ -144,7 +151,7 @@ public final class LessonProducer {
         planned = stoppedOne.planned;
         setPaused(isPaused);
         emit(ledger.produced(plan.name()), List.of());
-        start();
+        start(false);
     }
 
     static Event started(ProducerPlan plan, long nowMs) {
@@ -302,6 +309,7 @@ public final class LessonProducer {
     void setPaused(boolean now) {
         synchronized (lock) {
             paused = now;
+            isRateHeld = false;
             ratedFromMs = clock.nowMs();
             ratedSent = 0;
             lock.notifyAll();
@@ -400,7 +408,7 @@ public final class LessonProducer {
     }
 
     private boolean isRated() {
-        return plan.recordsPerSecond() > 0 && !paused;
+        return plan.recordsPerSecond() > 0 && !paused && !isRateHeld;
     }
 
     private long ratedDue(long room) {

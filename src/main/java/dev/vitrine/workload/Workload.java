@@ -6,8 +6,10 @@ import dev.vitrine.event.Event;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -46,6 +48,7 @@ public final class Workload implements AutoCloseable {
     private boolean auditsEnded;
     private final Map<String, LessonProducer> producers = new TreeMap<>();
     private final Map<String, LessonConsumer> consumers = new TreeMap<>();
+    private final Set<String> heldRates = new HashSet<>();
     private boolean closed;
 
     /// @param bootstrap returns the brokers' addresses when a client starts
@@ -94,8 +97,15 @@ public final class Workload implements AutoCloseable {
         LessonProducer started =
                 new LessonProducer(plan, bootstrap.get(), run, ledger, clock, events);
         producers.put(plan.name(), started);
-        started.start();
+        started.start(heldRates.remove(plan.name()));
         return started;
+    }
+
+    /// The next producer with this name sends nothing by itself until it is paused or resumed.
+    public synchronized void holdRate(String producer) {
+        if (!clients().contains(producer)) {
+            heldRates.add(producer);
+        }
     }
 
     /// Closes a producer and starts it with another plan, because Kafka's producer reads its

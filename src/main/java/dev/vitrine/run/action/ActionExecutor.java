@@ -160,6 +160,11 @@ public final class ActionExecutor {
         return logged(action, false);
     }
 
+    /// See [Workload#holdRate].
+    public void holdRate(String producer) {
+        workload.holdRate(producer);
+    }
+
     private CompletableFuture<Void> logged(Action action, boolean scripted) {
         if (scripted) {
             return begunAndLogged(action, true);

@@ -86,6 +86,19 @@ final class SessionReplayTest {
             assertThat(player.play(this).broken()).isEmpty();
         }
 
+        /// Time passes between the start of a producer and its pause, as on a busy computer.
+        @Override
+        public void onAction(String words) {
+            if (words.equals(new Action.PauseClient("shop").text())) {
+                try {
+                    long sinceMs = live.cluster().clock().nowMs();
+                    await(now -> now.atMs() > sinceMs);
+                } catch (InterruptedException e) {
+                    throw new AssertionError(e);
+                }
+            }
+        }
+
         @Override
         public void onFact(FactResult result) {
             facts.add(result);
