@@ -209,6 +209,7 @@ final class ArchitectureTest {
         String reason = "serve, play and tests use them without a display";
         check(none("dev.vitrine.run..", reason, "javafx..", "dev.vitrine.ui.."));
         check(none("dev.vitrine.player..", reason, "javafx..", "dev.vitrine.ui.."));
+        check(none("dev.vitrine.compare..", reason, "javafx..", "dev.vitrine.ui.."));
         check(none("dev.vitrine.exercise..", reason, "javafx..", "dev.vitrine.ui.."));
     }
 

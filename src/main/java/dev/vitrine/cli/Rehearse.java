@@ -6,7 +6,6 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.live.ClusterException;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Rehearsal;
 
@@ -31,7 +30,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -164,7 +162,7 @@ final class Rehearse implements Callable<Integer> {
         Map<String, Set<String>> answers = new TreeMap<>();
         int held = 0;
         for (int run = 0; run < all.size(); run++) {
-            Outcome outcome = outcome(all.get(run));
+            Outcome outcome = Rehearsal.outcome(all.get(run));
             String where = lesson.diagnosis() == null ? "" : "Case " + caseOf(run) + ": ";
             tookMs.accept(outcome.tookMs());
             held += outcome.passed() ? 1 : 0;
@@ -191,17 +189,6 @@ final class Rehearse implements Callable<Integer> {
         });
         out.flush();
         return held == all.size();
-    }
-
-    private static Outcome outcome(Future<Outcome> runs) throws InterruptedException {
-        try {
-            return runs.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof ClusterException rejected) {
-                throw rejected;
-            }
-            throw new IllegalStateException("a lesson could not be played", e.getCause());
-        }
     }
 
     private static List<String> wrong(Outcome outcome) {

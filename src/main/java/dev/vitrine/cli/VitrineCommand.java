@@ -54,6 +54,7 @@ import java.util.concurrent.Callable;
             Validate.class,
             WritePhrases.class,
             Rehearse.class,
+            Compare.class,
             Handout.class,
             Answers.class,
             Serve.class,

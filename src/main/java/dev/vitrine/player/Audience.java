@@ -75,6 +75,9 @@ public interface Audience {
     /// The lesson waits for this.
     default void onWait(String words) {}
 
+    /// A lesson that is measured has waited for this in vain, and goes on.
+    default void onWaitMissed(String words) {}
+
     /// The next action needs time, but the user has paused it. The lesson continues when the user
     /// resumes time.
     default void onStandstill() {}

@@ -62,6 +62,7 @@ final class ClusterObserver implements AutoCloseable {
     private final Workload workload;
     private final HurriedWait hurried;
     private volatile boolean isHurrying;
+    private boolean isMeasuring;
 
     /// The values of the names from `let`.
     private final Map<String, Value> named = new TreeMap<>();
@@ -82,6 +83,14 @@ final class ClusterObserver implements AutoCloseable {
     /// @param audience may have a user who can resume time
     void setAudience(Audience audience) {
         this.audience = audience;
+    }
+
+    void startMeasuring() {
+        isMeasuring = true;
+    }
+
+    boolean isMeasuring() {
+        return isMeasuring;
     }
 
     void setProgram(TestedProgram program) {
@@ -141,7 +150,7 @@ final class ClusterObserver implements AutoCloseable {
     /// Waits for the next event, or at most this long by the wall clock.
     void awaitMore(long msMax) throws InterruptedException {
         if (isHurrying) {
-            hurried.awaitMore(msMax);
+            hurried.awaitMore(msMax, isMeasuring);
         } else {
             feed.awaitMore(msMax);
         }

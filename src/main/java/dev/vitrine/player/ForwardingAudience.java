@@ -87,6 +87,11 @@ public abstract class ForwardingAudience implements Audience {
     }
 
     @Override
+    public void onWaitMissed(String words) {
+        next().onWaitMissed(words);
+    }
+
+    @Override
     public void onStandstill() {
         next().onStandstill();
     }

@@ -15,6 +15,10 @@ final class HurriedWait {
 
     private static final long PAUSE_NANOS_MAX = 8 * PAUSE_NANOS_MIN;
 
+    /// How long the time runs for real after a send, while latencies are measured. A skip can then
+    /// add only a few percent to a latency.
+    private static final long MEASURED_MS = 1_000;
+
     private final SnapshotFeed feed;
     private final Cluster cluster;
     private final Workload workload;
@@ -25,8 +29,16 @@ final class HurriedWait {
         this.workload = workload;
     }
 
+    /// Whether a skip could change a latency, or the pace of a producer.
+    private boolean wouldChangeMeasures() {
+        return !workload.sendingProducers().isEmpty()
+                || workload.ledger().hasPendingSince(cluster.clock().nowMs() - MEASURED_MS);
+    }
+
     /// Waits for the next event, or until the time is over by the wall clock or in the cluster.
-    void awaitMore(long msMax) throws InterruptedException {
+    ///
+    /// @param isMeasuring whether latencies must stay exact
+    void awaitMore(long msMax, boolean isMeasuring) throws InterruptedException {
         long events = feed.eventCount();
         DilatableClock clock = cluster.clock();
         if (clock.isPaused() || clock.slowdown() > 1 || hasOutsideClient()) {
@@ -45,7 +57,8 @@ final class HurriedWait {
                 return;
             }
             pauseNanos =
-                    cluster.skipIdleTime(workload::wakeClients)
+                    !(isMeasuring && wouldChangeMeasures())
+                                    && cluster.skipIdleTime(workload::wakeClients)
                             ? PAUSE_NANOS_MIN
                             : Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
         }

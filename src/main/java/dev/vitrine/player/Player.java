@@ -13,6 +13,7 @@ import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
@@ -20,6 +21,7 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.ExpressionEvaluator;
+import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
@@ -152,6 +154,17 @@ public final class Player implements AutoCloseable {
     /// Lets the lesson press its controls after the last step, and fail if one breaks its promise.
     public void setTriesControls(boolean tries) {
         triesControls = tries;
+    }
+
+    /// Plays the lesson for its measures. No time is skipped that would change a latency. The
+    /// lesson goes on after a wait that is over, and does not judge its questions.
+    public void startMeasuring() {
+        observer.startMeasuring();
+    }
+
+    /// The present value of a measure. For the audience, on the player's thread.
+    public Value valueOf(Measure measure) {
+        return observer.facts().value(measure.value().expression());
     }
 
     /// Gives a test of an exercise the student's program.
@@ -319,7 +332,7 @@ public final class Player implements AutoCloseable {
             log(new ActionLog.Answer(cluster.clock().nowMs(), answer));
         }
         actAndCheck(begun, audience);
-        if (question != null && asked != null && !repairs.hasGivenUp()) {
+        if (question != null && asked != null && !repairs.hasGivenUp() && !observer.isMeasuring()) {
             AnswerResult result = verdict(asked, answer, audience);
             if (result != null) {
                 answers.put(number, AnswerChecker.text(question, result.right()));
@@ -428,6 +441,10 @@ public final class Player implements AutoCloseable {
                     observer.awaitTrue(until, withinMs, preview, wait.delivers());
             String stillWaiting = say("The lesson still waits for %s.", wait.text());
             while (!evaluator.holds(until) && !wait.isOptional()) {
+                if (observer.isMeasuring()) {
+                    audience.onWaitMissed(wait.text());
+                    break;
+                }
                 switch (repairs.afterFailure(stillWaiting, audience)) {
                     case TRY_AGAIN -> {
                         audience.onWait(wait.text());

@@ -3,8 +3,10 @@ package dev.vitrine.player;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -38,6 +40,20 @@ public final class Rehearsal implements AutoCloseable {
                 return player.play(audience.apply(player));
             }
         });
+    }
+
+    /// Waits until a lesson has been played.
+    ///
+    /// @throws ClusterException with one sentence if its cluster could not start
+    public static Outcome outcome(Future<Outcome> run) throws InterruptedException {
+        try {
+            return run.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof ClusterException rejected) {
+                throw rejected;
+            }
+            throw new IllegalStateException("a lesson could not be played", e.getCause());
+        }
     }
 
     /// Stops all running lessons.

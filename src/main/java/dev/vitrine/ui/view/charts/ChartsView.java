@@ -332,7 +332,7 @@ public final class ChartsView implements View {
                         line(say("out"), second -> second.perSecond(second.bytesOut()), 1)),
                 chart(
                         "produce",
-                        say("Produce latency, ms"),
+                        say("Produce in the broker, ms"),
                         "ms",
                         line("p50", second -> second.produce().p50(), 0),
                         line("p99", second -> second.produce().p99(), 1)),
