@@ -1,9 +1,11 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonValidator;
 import dev.vitrine.lesson.file.LessonValidator.Result;
+import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.json.LessonFileException;
 
 import picocli.CommandLine.Command;
@@ -26,7 +28,12 @@ import java.util.concurrent.Callable;
                         + " and what is allowed there, and exits with code 1. Also prints warnings:"
                         + " what can be played but is probably a mistake.")
 final class Validate implements Callable<Integer> {
-    @Parameters(arity = "1..*", paramLabel = "FILE", description = "The files to check.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description =
+                    "The files to check. A course is checked with all its files: name its folder,"
+                            + " its ZIP archive, or only its course.json.")
     private List<Path> files = List.of();
 
     @Mixin private CaseOption hidden = new CaseOption();
@@ -35,29 +42,53 @@ final class Validate implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
         for (Path file : files) {
-            if (!Files.isRegularFile(file)) {
-                throw new CommandException("there is no file " + file);
+            if (!Files.isRegularFile(file) && !OwnCourse.isOne(file)) {
+                throw new CommandException(
+                        Files.isDirectory(file)
+                                ? "there is no file " + file.resolve("course.json")
+                                : "there is no file " + file);
             }
         }
         int wrong = 0;
         for (Path file : files) {
-            try {
-                Result result = LessonValidator.read(file);
-                out.println(file + ": " + result.text());
-                result.warnings().forEach(out::println);
-                Diagnosis diagnosis =
-                        hidden.isGiven() ? hidden.of(LessonReader.read(file)).diagnosis() : null;
-                if (diagnosis != null) {
-                    out.println("Case " + diagnosis.number() + ": " + diagnosis.chosen().cause());
-                }
-            } catch (LessonFileException e) {
-                spec.commandLine().getErr().println(e.getMessage());
-                wrong++;
-            }
+            // In `validate *.json` the other arguments name the lessons.
+            boolean isOneOfMany = files.size() > 1 && file.endsWith("course.json");
+            wrong += OwnCourse.isOne(file) && !isOneOfMany ? checkCourse(file) : check(file, file);
         }
-        out.flush();
+        spec.commandLine().getOut().flush();
         return wrong == 0 ? 0 : ExitCodes.FAILED;
+    }
+
+    /// @return the number of files with a mistake
+    private int checkCourse(Path source) {
+        List<Path> all;
+        try {
+            all = OwnCourse.filesToCheck(source, LessonLibrary.shipped(LessonLibrary.ENGLISH));
+        } catch (LessonFileException e) {
+            spec.commandLine().getErr().println(e.getMessage());
+            return 1;
+        }
+        Path folder = all.getFirst().resolveSibling("");
+        return all.stream().mapToInt(file -> check(file, folder.relativize(file))).sum();
+    }
+
+    /// @return 1 if the file has a mistake, otherwise 0
+    private int check(Path file, Path shown) {
+        PrintWriter out = spec.commandLine().getOut();
+        try {
+            Result result = LessonValidator.read(file);
+            out.println(shown + ": " + result.text());
+            result.warnings().forEach(out::println);
+            Diagnosis diagnosis =
+                    hidden.isGiven() ? hidden.of(LessonReader.read(file)).diagnosis() : null;
+            if (diagnosis != null) {
+                out.println("Case " + diagnosis.number() + ": " + diagnosis.chosen().cause());
+            }
+            return 0;
+        } catch (LessonFileException e) {
+            spec.commandLine().getErr().println(e.getMessage());
+            return 1;
+        }
     }
 }

@@ -15,9 +15,9 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Optional;
 
-/// The folders of clusters whose data is not kept. A cluster deletes its folder when it closes. If
-/// its process was killed, the next cluster deletes it.
-final class TemporaryFolders {
+/// The folders of unpacked files, and of clusters whose data is not kept. A cluster deletes its
+/// folder when it closes. If its process was killed, the next cluster deletes it.
+public final class TemporaryFolders {
     private static final Logger LOG = LoggerFactory.getLogger(TemporaryFolders.class);
 
     private static final String PREFIX = "vitrine-";
@@ -33,6 +33,26 @@ final class TemporaryFolders {
     /// Creates a folder in the system's folder for temporary files.
     static Path create() throws IOException {
         return Files.createTempDirectory(PREFIX);
+    }
+
+    /// Creates a folder that is deleted when the process ends.
+    public static Path untilExit() throws IOException {
+        Path folder = create();
+        FolderLock lock =
+                FolderLock.tryLock(folder)
+                        .orElseThrow(() -> new IOException(folder + " is in use"));
+        mark(folder);
+        Runnable remove =
+                () -> {
+                    try {
+                        lock.close();
+                        delete(folder);
+                    } catch (IOException e) {
+                        LOG.debug("The next cluster deletes {}", folder, e);
+                    }
+                };
+        Runtime.getRuntime().addShutdownHook(new Thread(remove, "vitrine-delete"));
+        return folder;
     }
 
     /// Marks a folder, so that it is deleted when no process has locked it.

@@ -5,14 +5,16 @@ import dev.vitrine.lesson.json.Json;
 import java.util.List;
 
 /// The course: all lessons in the best order for students.
-public record Course(List<Part> parts) {
+///
+/// @param id names the progress of its students; may be empty
+public record Course(String id, List<Part> parts) {
     /// @param about what students know or can do after this part
     /// @param lessons their ids, in order
     public record Part(String title, String about, List<String> lessons) {}
 
     static Course read(String source, Json json) {
-        return new Course(
-                SchemaFields.of(source, LessonSchema.COURSE, json).parts("parts", Course::part));
+        SchemaFields fields = SchemaFields.of(source, LessonSchema.COURSE, json);
+        return new Course(fields.text("id"), fields.parts("parts", Course::part));
     }
 
     private static Part part(SchemaFields fields) {

@@ -8,6 +8,8 @@ import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
 import dev.vitrine.text.Language;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,6 +43,9 @@ import java.util.stream.Stream;
 ///           words.json             the words by which texts name them
 ///           schema.json            what editors complete by
 /// ```
+///
+/// The library of a teacher's course ([OwnCourse]) has only the lessons and exercises that its
+/// `course.json` names. What its folder does not have comes from the shipped library.
 public final class LessonLibrary {
     /// The language of the lesson files.
     public static final String ENGLISH = "en";
@@ -71,6 +76,11 @@ public final class LessonLibrary {
     private final Path folder;
     private final String language;
 
+    /// The shipped library below a teacher's course; null in any other library.
+    private final @Nullable LessonLibrary base;
+
+    private final String courseId;
+
     /// By the ids of the course. Without it, each lesson would parse all lessons before it again.
     private final Map<String, Introduced> introduced = new ConcurrentHashMap<>();
 
@@ -79,8 +89,15 @@ public final class LessonLibrary {
 
     /// @param language a tag such as `de` or `pt-BR`; texts without a translation stay in English
     public LessonLibrary(Path folder, String language) {
+        this(folder, language, null, "");
+    }
+
+    private LessonLibrary(
+            Path folder, String language, @Nullable LessonLibrary base, String courseId) {
         this.folder = folder;
         this.language = language;
+        this.base = base;
+        this.courseId = courseId;
     }
 
     /// The lessons that are part of the application. They are in the folder `scenarios` of its
@@ -109,7 +126,21 @@ public final class LessonLibrary {
     }
 
     public LessonLibrary in(String other) {
-        return new LessonLibrary(folder, other);
+        return new LessonLibrary(folder, other, base == null ? null : base.in(other), courseId);
+    }
+
+    LessonLibrary withCourse(Path own, String id) {
+        return new LessonLibrary(own, language, withoutCourse(), id);
+    }
+
+    /// The library that a teacher's course was opened with; otherwise this one.
+    public LessonLibrary withoutCourse() {
+        return base == null ? this : base;
+    }
+
+    /// The id of a teacher's course; otherwise empty.
+    public String courseId() {
+        return courseId;
     }
 
     /// The exercises that belong to these lessons.
@@ -134,13 +165,14 @@ public final class LessonLibrary {
 
     /// The available languages, English first.
     public List<String> languages() {
-        List<String> languages = new ArrayList<>(List.of(ENGLISH));
+        List<String> languages =
+                new ArrayList<>(base == null ? List.of(ENGLISH) : base.languages());
         for (Path each : list(folder)) {
             if (Files.isDirectory(each) && isLanguage(each)) {
                 languages.add(String.valueOf(each.getFileName()));
             }
         }
-        return languages;
+        return languages.stream().distinct().toList();
     }
 
     // ---- what there is -------------------------------------------------------------------------
@@ -151,20 +183,36 @@ public final class LessonLibrary {
     public Course course() {
         Path file = folder.resolve(COURSE);
         if (!Files.isRegularFile(file)) {
-            return new Course(List.of());
+            return new Course("", List.of());
         }
         Json json = Json.parse(COURSE, LessonReader.textOf(file));
         return Course.read(COURSE, translation(file).of(LessonSchema.COURSE, json));
     }
 
     /// The lesson files: first those of the course, in its order, then the others by name. A
-    /// mistake in the course file does not matter here.
+    /// mistake in the course file does not matter here. A teacher's course has no others, and its
+    /// exercises are among them.
     public List<Path> files() {
         List<String> order = order();
+        if (base != null) {
+            Map<String, Path> all = available();
+            return order.stream().distinct().filter(all::containsKey).map(all::get).toList();
+        }
         return list(folder).stream()
                 .filter(LessonLibrary::isLesson)
                 .sorted(Comparator.comparingInt(file -> place(order, file)))
                 .toList();
+    }
+
+    /// The lessons and exercises that a course in this folder can name, by id. Its own come first.
+    Map<String, Path> available() {
+        Map<String, Path> all = new LinkedHashMap<>();
+        Stream.of(this, withoutCourse())
+                .flatMap(each -> Stream.of(each.folder, each.exercises().folder))
+                .flatMap(each -> list(each).stream())
+                .filter(LessonLibrary::isLesson)
+                .forEach(file -> all.putIfAbsent(idOf(file), file));
+        return all;
     }
 
     private List<String> order() {
@@ -181,7 +229,7 @@ public final class LessonLibrary {
         return place < 0 ? order.size() : place;
     }
 
-    private static List<Path> list(Path folder) {
+    static List<Path> list(Path folder) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
@@ -192,9 +240,14 @@ public final class LessonLibrary {
         }
     }
 
-    private static boolean isLesson(Path file) {
+    /// A Mac writes `._name.json` beside a file on a memory stick.
+    static boolean isJson(Path file) {
         String name = String.valueOf(file.getFileName());
-        return JsonFile.hasSuffix(name) && !OTHER_FILES.contains(name);
+        return JsonFile.hasSuffix(name) && !name.startsWith("._");
+    }
+
+    private static boolean isLesson(Path file) {
+        return isJson(file) && !OTHER_FILES.contains(String.valueOf(file.getFileName()));
     }
 
     private static String idOf(Path file) {
@@ -220,19 +273,22 @@ public final class LessonLibrary {
     /// Whether a file belongs to this folder and must not be overwritten.
     public boolean has(Path file) {
         Path whole = file.toAbsolutePath().normalize();
+        if (base != null) {
+            return base.has(whole) || files().contains(whole);
+        }
         return whole.startsWith(folder.toAbsolutePath().normalize()) && Files.exists(whole);
     }
 
     /// The lesson that the window shows first; empty if the folder has none.
     public Optional<Path> welcome() {
-        return Optional.of(folder.resolve(WELCOME)).filter(Files::isRegularFile);
+        return Optional.of(withoutCourse().folder.resolve(WELCOME)).filter(Files::isRegularFile);
     }
 
     /// The template for new lessons: a small lesson that explains the parts of a step.
     ///
     /// @throws LessonFileException if the folder has no template
     public String template() {
-        return LessonReader.textOf(folder.resolve(TEMPLATE));
+        return LessonReader.textOf(withoutCourse().folder.resolve(TEMPLATE));
     }
 
     /// Writes the schema beside a lesson in another folder, so that editors can help there, too. A
@@ -260,11 +316,14 @@ public final class LessonLibrary {
     }
 
     /// Reads a lesson to play it. A lesson of the course that does not say what its students know
-    /// gets the terms of the lessons before it.
+    /// gets the terms of the lessons before it. A teacher's course changes no lesson's picture.
     ///
     /// @throws LessonFileException if the lesson or its translation has a mistake
     public Lesson open(Path file) {
-        Lesson lesson = read(file);
+        return withoutCourse().withKnownTerms(file, read(file));
+    }
+
+    private Lesson withKnownTerms(Path file, Lesson lesson) {
         if (lesson.knows() != null || !file.equals(folder.resolve(lesson.id() + ".json"))) {
             return lesson;
         }
@@ -302,41 +361,51 @@ public final class LessonLibrary {
     /// @throws LessonFileException if a file with the translations has a mistake
     public Language phrases() {
         Map<String, String> all = new LinkedHashMap<>(Phrases.shipped(language));
-        for (String name : List.of(Phrases.SENTENCES, Phrases.FILE)) {
-            translated(folder.resolve(name), Phrases::read)
-                    .map(Phrases::withWholeTexts)
-                    .ifPresent(all::putAll);
+        for (Path each : folders()) {
+            for (String name : List.of(Phrases.SENTENCES, Phrases.FILE)) {
+                translated(each.resolve(name), Phrases::read)
+                        .map(Phrases::withWholeTexts)
+                        .ifPresent(all::putAll);
+            }
         }
         return Language.of(language, all);
+    }
+
+    /// A text in a later folder replaces that of an earlier one.
+    private List<Path> folders() {
+        return base == null ? List.of(folder) : List.of(base.folder, folder);
     }
 
     /// The terms in this language. It explains nothing if the folder has no glossary.
     ///
     /// @throws LessonFileException if the glossary, its translation or its words have a mistake
     public Glossary glossary() {
-        Path file = folder.resolve(GLOSSARY);
-        if (!Files.isRegularFile(file)) {
-            return Glossary.NONE;
+        Map<String, String> english = new LinkedHashMap<>();
+        Map<String, String> there = new LinkedHashMap<>();
+        for (Path each : folders()) {
+            Path file = each.resolve(GLOSSARY);
+            if (Files.isRegularFile(file)) {
+                english.putAll(Translation.read(GLOSSARY, LessonReader.textOf(file)).texts());
+                there.putAll(translation(file).texts());
+            }
         }
-        Map<String, String> there = translation(file).texts();
         Map<Term, String> meanings = new LinkedHashMap<>();
-        Translation.read(GLOSSARY, LessonReader.textOf(file))
-                .texts()
-                .forEach((name, text) ->
-                        Term.called(name)
-                                .ifPresent(term ->
-                                        meanings.put(term, there.getOrDefault(text, text))));
-        return new Glossary(meanings, words());
+        english.forEach((name, text) ->
+                Term.called(name)
+                        .ifPresent(term -> meanings.put(term, there.getOrDefault(text, text))));
+        return english.isEmpty() ? Glossary.NONE : new Glossary(meanings, words());
     }
 
     /// A term that a language has no words for keeps the English ones.
     private Map<Term, List<String>> words() {
-        Path file = folder.resolve(WORDS);
         Map<Term, List<String>> words = new EnumMap<>(Term.class);
-        if (Files.isRegularFile(file)) {
-            words.putAll(Glossary.words(WORDS, LessonReader.textOf(file)));
+        List<Path> files = folders().stream().map(each -> each.resolve(WORDS)).toList();
+        for (Path file : files) {
+            if (Files.isRegularFile(file)) {
+                words.putAll(Glossary.words(WORDS, LessonReader.textOf(file)));
+            }
         }
-        translated(file, Glossary::words).ifPresent(words::putAll);
+        files.forEach(file -> translated(file, Glossary::words).ifPresent(words::putAll));
         return words;
     }
 

@@ -489,6 +489,11 @@ public final class LessonSchema {
             object(
                     "course",
                     "a course",
+                    field(
+                            "id",
+                            new Kind.Text(),
+                            "The name under which students' progress is stored. Without it, the"
+                                    + " name of the folder or archive is used."),
                     required(
                             "parts",
                             new Items(new Part(COURSE_PART), 1, ITEMS_MAX),

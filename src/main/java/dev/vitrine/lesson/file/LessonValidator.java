@@ -46,7 +46,7 @@ public final class LessonValidator {
     }
 
     private String read(String text) {
-        Path folder = file.toAbsolutePath().resolveSibling("");
+        Path folder = folder();
         Path original = folder.resolveSibling(source);
         if (LessonLibrary.isLanguage(folder) && Phrases.isOne(source)) {
             Phrases.read(translationName(), text);
@@ -79,6 +79,18 @@ public final class LessonValidator {
                     "a list of " + Quantity.of(names(Json.parse(source, text)).size(), "text");
             default -> lesson(text);
         };
+    }
+
+    private Path folder() {
+        return file.toAbsolutePath().normalize().resolveSibling("");
+    }
+
+    private static LessonLibrary shipped() {
+        return LessonLibrary.shipped(LessonLibrary.ENGLISH);
+    }
+
+    private boolean isShipped() {
+        return shipped().has(file);
     }
 
     private void warn(String source, Json.At at, String sentence) {
@@ -165,15 +177,18 @@ public final class LessonValidator {
     private String course(String text) {
         Json json = Json.parse(source, text);
         Course course = Course.read(source, json);
-        List<String> there =
-                new LessonLibrary(file.toAbsolutePath().resolveSibling(""), LessonLibrary.ENGLISH)
-                        .ids();
+        LessonLibrary own = new LessonLibrary(folder(), LessonLibrary.ENGLISH);
+        List<String> there = new ArrayList<>(own.ids());
+        Set<String> allowed = shipped().withCourse(folder(), source).available().keySet();
+        if (!isShipped()) {
+            there.addAll(own.exercises().ids());
+        }
         Set<String> named = new HashSet<>();
         SchemaFields whole = SchemaFields.of(source, LessonSchema.COURSE, json);
         for (SchemaFields part : whole.parts("parts", fields -> fields)) {
             for (Json each : part.list("lessons")) {
                 String id = part.string(each).text();
-                part.checkExists(each.at(), "lesson", id, there);
+                part.checkExists(each.at(), "lesson", id, allowed);
                 if (!named.add(id)) {
                     warn(source, each.at(), "\"" + id + "\" is in the course twice");
                 }
@@ -191,7 +206,7 @@ public final class LessonValidator {
         Json json = Json.parse(source, text);
         Map<String, String> read = Translation.read(source, json).texts();
         for (String term : Term.words()) {
-            if (!read.containsKey(term)) {
+            if (isShipped() && !read.containsKey(term)) {
                 warn(source, json.at(), "the glossary does not explain \"" + term + "\"");
             }
         }
