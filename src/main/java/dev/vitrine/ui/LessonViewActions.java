@@ -87,6 +87,11 @@ record LessonViewActions(
     }
 
     @Override
+    public AnswerSheet sheet() {
+        return lessons.sheet();
+    }
+
+    @Override
     public boolean isWorkSaved() {
         return lessons.work().isSaved(lessons.sheet());
     }

@@ -35,6 +35,7 @@ import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.lesson.LessonSidebar;
+import dev.vitrine.ui.lesson.AnswerSaving;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.WindowModel;
@@ -186,7 +187,7 @@ public final class VitrineWindow implements AutoCloseable {
                         glossary(stages),
                         notifications::cover);
         sessions.setLessonLayout(layout);
-        course = new CourseSwitch(regions, layout, view.stage(), () -> coursePage(own, stages));
+        course = new CourseSwitch(regions, layout, view.stage(), () -> coursePage(own, stages, actions));
         exercises =
                 new ExerciseSwitch(
                         new ExerciseSwitch.Parts(
@@ -253,7 +254,7 @@ public final class VitrineWindow implements AutoCloseable {
                 lesson, lessons.catalogueProperty(), stages, file -> lessons.start(file, 1));
     }
 
-    private CoursePage coursePage(UserLessons own, StageRecordings stages) {
+    private CoursePage coursePage(UserLessons own, StageRecordings stages, LessonViewActions actions) {
         CoursePage page =
                 new CoursePage(
                         lesson,
@@ -263,6 +264,7 @@ public final class VitrineWindow implements AutoCloseable {
                         new CourseActions(lessons, own, stages, layout, course, exercises),
                         notifications::cover);
         appearance.onChange(style -> page.applyTheme(style.theme(), style.factor()));
+        page.offerHandIn(() -> AnswerSaving.ofCourse(actions));
         viewMenu().fill(page.look(), page.glossary());
         new LanguageMenu(lesson, lessons, layout).fill(page.language());
         return page;

@@ -3,15 +3,18 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
 
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Tag;
@@ -75,7 +78,44 @@ final class ChallengeJourneyTest {
             try (Recording saved = RecordingFile.open(run)) {
                 assertThat(saved.title()).startsWith("Solved: No payment is lost (shop acks = all");
             }
+
+            handIn(open, folder.resolve("answers.json"));
         }
+    }
+
+    /// The student hands in the solution and the result of an exercise, and makes room.
+    private static void handIn(OpenWindow open, Path file) {
+        Path exercise = LESSONS.exercises().files().getFirst();
+        Fx.on(() -> {
+            open.window().lessons().keepTests(exercise, 2, 3);
+            return true;
+        });
+        open.click("#to-lessons");
+        open.click("#hand-in");
+        open.click("#course #other-student");
+        assertThat(text(open, "#course #saved-answers")).contains("is not saved");
+        open.click("#course #keep-answers");
+        open.means(file);
+        Fx.on(() -> {
+            ((TextField) open.node("#course #student-name")).setText("Zoë");
+            return true;
+        });
+        open.click("#course #save-answers");
+
+        AnswerSheet sheet = AnswerSheet.read(file);
+        assertThat(sheet.name()).isEqualTo("Zoë");
+        assertThat(sheet.challenges())
+                .containsExactly(
+                        new AnswerSheet.Solution(
+                                "challenge-lost-payments",
+                                Map.of("shop acks", "all", "payments min.insync.replicas", "1")));
+        assertThat(sheet.exercises())
+                .containsExactly(new AnswerSheet.Tests(Catalogue.idOf(exercise), 2, 3));
+
+        open.click("#course #other-student");
+        assertThat(text(open, "#course #saved-answers")).contains("Saved files stay.");
+        open.click("#course #delete-answers");
+        assertThat(Fx.on(() -> open.window().lessons().sheet().isEmpty())).isTrue();
     }
 
     private static void awaitState(ChallengeModel challenge, State state) {

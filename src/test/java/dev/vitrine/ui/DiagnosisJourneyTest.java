@@ -77,6 +77,18 @@ final class DiagnosisJourneyTest {
                     .returns(true, AnswerSheet.Entry::isRight);
             open.click("#why-cause");
             Await.until("the panels", () -> !open.window().layout().isShown());
+
+            Fx.on(() -> {
+                open.window().lessons().forgetAnswers(false);
+                open.window().lessons().goTo(1, 1);
+                return true;
+            });
+            Await.until(
+                    "the first case, for the next student",
+                    () -> {
+                        Diagnosis played = model.diagnosis().played();
+                        return played != null && played.number() == 1;
+                    });
         }
     }
 

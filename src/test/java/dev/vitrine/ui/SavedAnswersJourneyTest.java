@@ -9,6 +9,7 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Tag;
@@ -94,6 +95,10 @@ final class SavedAnswersJourneyTest {
     private List<AnswerSheet.Entry> saved(OpenWindow open) {
         Path file = folder.resolve("answers.txt");
         open.means(file);
+        Fx.on(() -> {
+            ((TextField) open.node("#student-name")).setText("Zoë");
+            return true;
+        });
         open.click("#save-answers");
         return AnswerSheet.read(file).answers();
     }

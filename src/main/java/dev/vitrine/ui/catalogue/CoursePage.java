@@ -1,5 +1,6 @@
 package dev.vitrine.ui.catalogue;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Term;
@@ -13,6 +14,7 @@ import dev.vitrine.ui.model.Catalogue.Part;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PanelStyles;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
 import dev.vitrine.ui.theme.Theme;
 
@@ -25,6 +27,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -95,6 +99,8 @@ public final class CoursePage extends BorderPane {
     private final ScrollPane scroll = new ScrollPane(column);
     private final Label about = new Label();
     private final Label details = new Label();
+    private final BorderPane foot = new BorderPane(new VBox(1, about, details));
+    private final ToggleButton handIn = new ToggleButton();
     private final Map<Path, LessonCard> cards = new LinkedHashMap<>();
 
     /// The cards that the search has found.
@@ -137,7 +143,6 @@ public final class CoursePage extends BorderPane {
         scroll.getStyleClass().add(PanelStyles.QUIET);
         about.setId("course-about");
         details.setId("course-details");
-        VBox foot = new VBox(about, details);
         foot.getStyleClass().add("v-course-foot");
         BorderPane middle = new BorderPane(covered.apply(scroll), null, null, foot, null);
         middle.setMinSize(0, 0);
@@ -161,6 +166,19 @@ public final class CoursePage extends BorderPane {
         scroll.vvalueProperty().subscribe(this::loadPictures);
         column.addEventHandler(KeyEvent.KEY_PRESSED, this::move);
         column.addEventHandler(KeyEvent.KEY_TYPED, this::type);
+    }
+
+    /// Adds a button that shows a form in place of the line at the bottom.
+    ///
+    /// @param form creates the form with which the student hands in the work
+    public void offerHandIn(Supplier<Node> form) {
+        Node lines = foot.getCenter();
+        handIn.setId("hand-in");
+        handIn.setMinWidth(USE_PREF_SIZE);
+        LiveText.setText(handIn, english("Hand in…"));
+        handIn.selectedProperty().subscribe(isOpen -> foot.setCenter(isOpen ? form.get() : lines));
+        model.languageProperty().subscribe(() -> handIn.setSelected(false));
+        foot.setRight(handIn);
     }
 
     /// The menu of the languages.
@@ -188,6 +206,7 @@ public final class CoursePage extends BorderPane {
     /// The page has come into the scene. Each visit begins with all lessons, at the next one to do.
     public void enter() {
         current = null;
+        handIn.setSelected(false);
         cards.clear();
         grids.clear();
         column.getChildren().clear();

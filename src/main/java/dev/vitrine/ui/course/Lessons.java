@@ -381,6 +381,8 @@ public final class Lessons {
         if (keepsRun) {
             keepProgress();
             answersOfRun.forEach(work()::answer);
+        } else {
+            caseNumber = 1;
         }
     }
 

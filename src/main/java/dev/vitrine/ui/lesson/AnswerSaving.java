@@ -17,22 +17,29 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
 import java.util.List;
 
 /// Lets a student save the answers for the teacher, and says which answers these are. Where several
 /// students share a computer, it deletes those of the one before.
-final class AnswerSaving extends VBox {
+public final class AnswerSaving extends VBox {
     private static final double GAP = 8;
 
-    private final LessonModel model;
+    /// Null on the page of the course.
+    private final @Nullable LessonModel model;
+
     private final LessonView.Actions actions;
     private final TextField name = new TextField();
+    private final Label says = PanelParts.text("", LessonStyles.HINT);
 
-    AnswerSaving(LessonModel model, LessonView.Actions actions) {
+    private AnswerSaving(@Nullable LessonModel model, LessonView.Actions actions) {
         super(GAP);
         this.model = model;
         this.actions = actions;
         setMinHeight(Region.USE_PREF_SIZE);
+        says.setId("saved-answers");
         name.setId("student-name");
         name.setPromptText(say("Your name"));
         name.setAccessibleText(say("Your name"));
@@ -40,25 +47,61 @@ final class AnswerSaving extends VBox {
         offerToSave();
     }
 
+    /// For the last page of a lesson.
+    static AnswerSaving afterLesson(LessonModel model, LessonView.Actions actions) {
+        return new AnswerSaving(model, actions);
+    }
+
+    /// For the page of the course.
+    public static AnswerSaving ofCourse(LessonView.Actions actions) {
+        return new AnswerSaving(null, actions);
+    }
+
     private void save() {
-        actions.saveAnswers(name.getText().strip());
+        String typed = name.getText().strip();
+        if (typed.isEmpty()) {
+            offerToSave(say("Type your name first. Your teacher needs it."));
+            name.requestFocus();
+        } else {
+            says.setText(contents());
+            actions.saveAnswers(typed);
+        }
     }
 
     private void offerToSave() {
+        offerToSave(contents());
+    }
+
+    private void offerToSave(String sentence) {
+        show(
+                sentence,
+                name,
+                button("save-answers", english("Save my answers…"), this::save),
+                button("other-student", english("Next student…"), this::offerToDelete));
+    }
+
+    /// What the file will have.
+    private String contents() {
+        if (model == null) {
+            AnswerSheet sheet = actions.sheet();
+            return say(
+                    "One file for your teacher has all your work. Right at the first try: %d of %d."
+                            + " Solved challenges: %d. Passed tests of exercises: %d.",
+                    sheet.right(),
+                    sheet.answers().size(),
+                    sheet.challenges().size(),
+                    sheet.exercises().stream().mapToInt(AnswerSheet.Tests::passed).sum());
+        }
         List<AnswerSheet.Entry> all = actions.firstAnswers();
         Lesson lesson = model.lessonProperty().get();
         List<AnswerSheet.Entry> here =
                 all.stream()
                         .filter(each -> lesson != null && each.lesson().equals(lesson.id()))
                         .toList();
-        show(
-                say(
-                        "The file has your first answer to each question. Right in this lesson: %d"
-                                + " of %d. In all lessons: %d of %d.",
-                        right(here), here.size(), right(all), all.size()),
-                name,
-                button("save-answers", english("Save my answers…"), this::save),
-                button("other-student", english("Next student…"), this::offerToDelete));
+        return say(
+                "The file has your first answer to each question. Right in this lesson: %d"
+                        + " of %d. In all lessons: %d of %d.",
+                right(here), here.size(), right(all), all.size());
     }
 
     private static long right(List<AnswerSheet.Entry> answers) {
@@ -67,6 +110,14 @@ final class AnswerSaving extends VBox {
 
     private void offerToDelete() {
         Button cancel = button("keep-answers", english("Delete nothing"), this::offerToSave);
+        List<Node> buttons = new ArrayList<>();
+        buttons.add(
+                button("delete-answers", english("Delete all and start again"), this::startAfresh));
+        if (model != null) {
+            buttons.add(
+                    button("keep-run", english("Keep only the answers of this run"), this::keepRun));
+        }
+        buttons.add(cancel);
         show(
                 say(
                         actions.isWorkSaved()
@@ -74,14 +125,13 @@ final class AnswerSaving extends VBox {
                                         + " Saved files stay."
                                 : "Delete all answers, solutions and progress from this computer?"
                                         + " Some of this work is not saved in a file."),
-                button("delete-answers", english("Delete all and start again"), this::startAfresh),
-                button("keep-run", english("Keep only the answers of this run"), this::keepRun),
-                cancel);
+                buttons.toArray(Node[]::new));
         cancel.requestFocus();
     }
 
     private void startAfresh() {
         actions.forgetAnswers(false);
+        name.clear();
         offerToSave();
         actions.goTo(1, 1);
     }
@@ -94,8 +144,7 @@ final class AnswerSaving extends VBox {
 
     private void show(String sentence, Node... controls) {
         boolean hadFocus = isFocusWithin();
-        Label says = PanelParts.text(sentence, LessonStyles.HINT);
-        says.setId("saved-answers");
+        says.setText(sentence);
         FlowPane row = new FlowPane(GAP, GAP, controls);
         row.setAlignment(Pos.CENTER_LEFT);
         getChildren().setAll(says, row);

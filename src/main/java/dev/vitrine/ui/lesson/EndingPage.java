@@ -89,7 +89,7 @@ final class EndingPage extends VBox {
         next.setVisible(!model.nextProperty().get().isEmpty());
         getChildren().setAll(isNarrow ? List.of(column) : List.of(scrolled(column), buttons()));
         if (ending != null && ending.asked() > 0 && !model.lectureProperty().get()) {
-            getChildren().add(1, new AnswerSaving(model, actions));
+            getChildren().add(1, AnswerSaving.afterLesson(model, actions));
         }
     }
 

@@ -95,11 +95,14 @@ public final class LessonView extends BorderPane {
 
         /// Saves what the student predicted in all lessons, for the teacher.
         ///
-        /// @param name what the student typed; may be empty
+        /// @param name what the student typed; not empty
         void saveAnswers(String name);
 
         /// What [#saveAnswers] saves: the first answer to each question.
         List<AnswerSheet.Entry> firstAnswers();
+
+        /// All that [#saveAnswers] saves.
+        AnswerSheet sheet();
 
         /// Whether the file that was saved last has all of the work.
         boolean isWorkSaved();

@@ -16,6 +16,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.event.ActionEvent;
 import javafx.scene.Scene;
 import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,20 @@ final class EndingPageTest {
         });
 
         assertThat(saved).containsExactly(Path.of("Zoe"));
+    }
+
+    @Test
+    void nothingIsSavedWithoutAName() {
+        List<Path> saved = new ArrayList<>();
+        String said =
+                Fx.on(() -> {
+                    EndingPage page = page(List.of(), saved);
+                    page.lookup("#student-name").fireEvent(new ActionEvent());
+                    return ((Label) page.lookup("#saved-answers")).getText();
+                });
+
+        assertThat(saved).isEmpty();
+        assertThat(said).startsWith("Type your name first.");
     }
 
     @Test
