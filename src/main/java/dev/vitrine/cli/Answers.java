@@ -26,7 +26,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -65,6 +64,14 @@ final class Answers implements Callable<Integer> {
     private List<Path> lessons = new ArrayList<>();
 
     @Option(
+            names = "--course",
+            paramLabel = "COURSE",
+            description =
+                    "Your copy of the course. Judge the answers and test the solutions with it,"
+                            + " instead of believing the files. This plays the lessons.")
+    private @Nullable Path course;
+
+    @Option(
             names = "--csv",
             paramLabel = "FILE",
             description = "Write one row for each student, for a spreadsheet.")
@@ -83,11 +90,11 @@ final class Answers implements Callable<Integer> {
                 throw new CommandException("there is no file " + file);
             }
         }
-        List<AnswerSheet> sheets = new ArrayList<>();
+        Map<Path, AnswerSheet> sheets = new LinkedHashMap<>();
         List<String> mistakes = new ArrayList<>();
         for (Path file : files) {
             try {
-                sheets.add(AnswerSheet.read(file));
+                sheets.put(file, AnswerSheet.read(file));
             } catch (LessonFileException e) {
                 String place = inFolders.contains(file) ? " (in " + file.getParent() + ")" : "";
                 mistakes.add(printable(e.getMessage() + place));
@@ -99,8 +106,9 @@ final class Answers implements Callable<Integer> {
             return ExitCodes.REJECTED;
         }
         try {
-            SchoolClass students = students(sheets);
-            print(students);
+            SchoolClass all = students(sheets);
+            List<Student> students = judged(all.students());
+            print(students, all.remarks());
             if (csv != null) {
                 write(students, csv);
             }
@@ -147,30 +155,26 @@ final class Answers implements Callable<Integer> {
         return !isTable && !String.valueOf(file.getFileName()).startsWith(".");
     }
 
-    private static void write(SchoolClass students, Path to) {
-        List<List<?>> rows = new ArrayList<>();
-        rows.add(
-                List.of(
-                        "name",
-                        "date",
-                        "right",
-                        "answered",
-                        "lessons finished",
-                        "challenges solved",
-                        "tests passed"));
-        for (AnswerSheet each : students.sheets()) {
-            rows.add(
-                    List.of(
-                            each.name(),
-                            Objects.toString(each.date(), ""),
-                            each.right(),
-                            each.answers().size(),
-                            each.finished().size(),
-                            each.challenges().size(),
-                            each.exercises().stream().mapToInt(AnswerSheet.Tests::passed).sum()));
+    /// @throws LessonFileException if the course has a mistake
+    private List<Student> judged(List<Student> students) {
+        if (course == null) {
+            return students;
         }
+        if (!Files.isDirectory(course)) {
+            throw new CommandException("there is no folder " + course);
+        }
+        PrintWriter err = spec.commandLine().getErr();
+        CourseCheck check =
+                new CourseCheck(
+                        new LessonLibrary(course, LessonLibrary.ENGLISH),
+                        lessons,
+                        new CourseRuns(line -> err.println(printable(line))));
+        return students.stream().map(check::judge).toList();
+    }
+
+    private void write(List<Student> students, Path to) {
         try {
-            CsvFile.write(to, rows);
+            CsvFile.write(to, ClassTable.rows(students, course != null));
         } catch (IOException e) {
             throw new CommandException(
                     "cannot write to " + to + ": " + FileErrors.whyNotWritten(e));
@@ -178,9 +182,9 @@ final class Answers implements Callable<Integer> {
     }
 
     /// @throws LessonFileException if a lesson has a mistake
-    private SchoolClass students(List<AnswerSheet> sheets) {
+    private SchoolClass students(Map<Path, AnswerSheet> sheets) {
         List<AnswerSheet.Entry> all =
-                sheets.stream().flatMap(sheet -> sheet.answers().stream()).toList();
+                sheets.values().stream().flatMap(sheet -> sheet.answers().stream()).toList();
         ChoiceNumbers numbers = new ChoiceNumbers();
         all.forEach(numbers::add);
         lessons.forEach(numbers::add);
@@ -192,10 +196,11 @@ final class Answers implements Callable<Integer> {
                 .flatMap(id -> shipped.find(id).stream())
                 .forEach(lesson -> addIfValid(numbers, lesson));
         SchoolClass students = new SchoolClass();
-        for (AnswerSheet sheet : sheets) {
-            students.add(
-                    sheet.withAnswers(sheet.answers().stream().map(numbers::complete).toList()));
-        }
+        sheets.forEach((file, sheet) -> {
+            List<AnswerSheet.Entry> answers =
+                    sheet.answers().stream().map(numbers::complete).toList();
+            students.add(sheet.withAnswers(answers), file);
+        });
         return students;
     }
 
@@ -229,16 +234,17 @@ final class Answers implements Callable<Integer> {
         return "%s%n%16s %s".formatted(line, "", often);
     }
 
-    private void print(SchoolClass students) {
+    private void print(List<Student> students, Set<String> aboutNames) {
         PrintWriter out = spec.commandLine().getOut();
-        out.println("Answers of " + Quantity.of(students.sheets().size(), "student"));
-        Map<String, Map<String, QuestionTally>> tallies = byLesson(students.sheets());
+        out.println("Answers of " + Quantity.of(students.size(), "student"));
+        Map<String, Map<String, QuestionTally>> tallies = byLesson(students.stream().map(Student::sheet).toList());
         tallies.forEach((lesson, questions) -> {
             out.println();
             out.println(printable(lesson));
             questions.forEach((step, asked) -> out.println(line(step, asked)));
         });
-        List<String> remarks = new ArrayList<>(students.remarks());
+        List<String> remarks = new ArrayList<>(aboutNames);
+        remarks.addAll(aboutCheck(students));
         if (tallies.values().stream()
                 .flatMap(questions -> questions.values().stream())
                 .anyMatch(QuestionTally::mayCountApart)) {
@@ -251,6 +257,26 @@ final class Answers implements Callable<Integer> {
             remarks.forEach(remark -> out.println(printable(remark)));
         }
         out.flush();
+    }
+
+    /// What the course could not judge, once for the class, and what it has corrected.
+    private static List<String> aboutCheck(List<Student> students) {
+        Map<String, Integer> unchecked = new TreeMap<>();
+        students.forEach(student ->
+                student.unchecked().stream()
+                        .distinct()
+                        .forEach(each -> unchecked.merge(each, 1, Integer::sum)));
+        List<String> lines = new ArrayList<>();
+        unchecked.forEach((what, count) ->
+                lines.add("Not checked for %s: %s.".formatted(Quantity.of(count, "student"), what)));
+        for (Student student : students) {
+            for (String each : student.corrected()) {
+                lines.add(
+                        "Corrected for %s (%s): %s."
+                                .formatted(student.sheet().name(), student.paths(), each));
+            }
+        }
+        return lines;
     }
 
     /// The questions of each lesson, by the number of their step.

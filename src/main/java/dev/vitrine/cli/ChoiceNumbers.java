@@ -35,14 +35,12 @@ final class ChoiceNumbers {
     }
 
     private void add(Lesson lesson) {
-        for (int chapter = 1; chapter <= lesson.chapters().size(); chapter++) {
-            List<Lesson.Step> steps = lesson.chapters().get(chapter - 1).steps();
-            for (int step = 1; step <= steps.size(); step++) {
-                if (steps.get(step - 1).question() instanceof Question.OfChoice asked) {
-                    add(lesson.id(), chapter + "." + step, asked.choices());
-                }
-            }
-        }
+        AnswerKey.questionsOf(lesson)
+                .forEach((step, question) -> {
+                    if (question instanceof Question.OfChoice asked) {
+                        add(lesson.id(), step, asked.choices());
+                    }
+                });
     }
 
     private void add(String lesson, String step, List<Question.Choice> choices) {

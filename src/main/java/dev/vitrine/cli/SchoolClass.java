@@ -3,6 +3,7 @@ package dev.vitrine.cli;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
 
+import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,22 +12,27 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The answers of each student. A student can save several files, and two can have the same name.
 final class SchoolClass {
-    private final List<AnswerSheet> sheets = new ArrayList<>();
+    private final List<Student> students = new ArrayList<>();
     private final Set<String> remarks = new LinkedHashSet<>();
 
     /// Adds a file. Files with the same name are from one student unless their answers differ: the
     /// window keeps the first answer to each question.
-    void add(AnswerSheet sheet) {
+    void add(AnswerSheet sheet, Path file) {
         boolean isKnown = false;
-        for (int i = 0; i < sheets.size(); i++) {
-            AnswerSheet other = sheets.get(i);
+        for (int i = 0; i < students.size(); i++) {
+            AnswerSheet other = students.get(i).sheet();
             if (!sheet.name().isBlank() && key(sheet.name()).equals(key(other.name()))) {
                 isKnown = true;
                 if (agree(sheet, other)) {
-                    sheets.set(i, joined(other, sheet));
+                    List<Path> files =
+                            Stream.concat(students.get(i).files().stream(), Stream.of(file))
+                                    .distinct()
+                                    .toList();
+                    students.set(i, new Student(joined(other, sheet), files));
                     remarks.add(
                             "Several files are from "
                                     + other.name()
@@ -41,7 +47,7 @@ final class SchoolClass {
                             + sheet.name()
                             + ": their files have different answers.");
         }
-        sheets.add(sheet);
+        students.add(new Student(sheet, List.of(file)));
     }
 
     /// The same for names that look the same: a computer can store `ü` as one character or two.
@@ -82,9 +88,8 @@ final class SchoolClass {
         return latest.signed(one.name(), latest.date()).withAnswers(List.copyOf(answers.values()));
     }
 
-    /// One for each student.
-    List<AnswerSheet> sheets() {
-        return sheets;
+    List<Student> students() {
+        return students;
     }
 
     /// Sentences about names that several files have.

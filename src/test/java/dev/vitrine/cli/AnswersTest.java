@@ -132,8 +132,14 @@ final class AnswersTest {
 
         assertThat(answers(folder.toString(), "--csv", csv.toString())).isEqualTo(ExitCodes.FAILED);
 
-        assertThat(Files.readString(csv).replace(';', ',').lines().skip(1))
-                .containsExactly("'=1+1,,0,1,0,0,0", "Jürgen,2026-10-05T14:30:01Z,1,1,1,1,2");
+        assertThat(Files.readString(csv).replace(';', ',').lines())
+                .containsExactly(
+                        "\uFEFFname,date,right,answered,lessons finished,challenges solved,"
+                                + "tests passed,c solved,e tests passed,kill-the-leader answered,"
+                                + "kill-the-leader right,file",
+                        "'=1+1,,0,1,0,0,0,,,1,0," + folder.resolve("a.json"),
+                        "Jürgen,2026-10-05T14:30:01Z,1,1,1,1,2,1,2,1,1,"
+                                + folder.resolve("sub/answers.json"));
         assertThat(err.toString()).startsWith("Left out: notes.txt").contains("sub)");
     }
 
