@@ -141,8 +141,8 @@ final class AnswerKey {
                 IntStream.range(0, choices)
                         .filter(i ->
                                 all.stream()
-                                        .anyMatch(each ->
-                                                reads(each.get(i).text(), answer.answer())))
+                                        .anyMatch(
+                                                each -> reads(each.get(i).text(), answer.answer())))
                         .boxed()
                         .toList();
         if (byText.size() == 1) {

@@ -4,6 +4,7 @@ import dev.vitrine.csv.CsvFile;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.FileErrors;
 
@@ -67,7 +68,8 @@ final class Answers implements Callable<Integer> {
             names = "--course",
             paramLabel = "COURSE",
             description =
-                    "Your copy of the course. Judge the answers and test the solutions with it,"
+                    "Your copy of the course: a folder or a ZIP archive."
+                            + " Judge the answers and test the solutions with it,"
                             + " instead of believing the files. This plays the lessons.")
     private @Nullable Path course;
 
@@ -160,13 +162,10 @@ final class Answers implements Callable<Integer> {
         if (course == null) {
             return students;
         }
-        if (!Files.isDirectory(course)) {
-            throw new CommandException("there is no folder " + course);
-        }
         PrintWriter err = spec.commandLine().getErr();
         CourseCheck check =
                 new CourseCheck(
-                        new LessonLibrary(course, LessonLibrary.ENGLISH),
+                        OwnCourse.open(course, LessonLibrary.shipped(LessonLibrary.ENGLISH)),
                         lessons,
                         new CourseRuns(line -> err.println(printable(line))));
         return students.stream().map(check::judge).toList();
@@ -237,7 +236,8 @@ final class Answers implements Callable<Integer> {
     private void print(List<Student> students, Set<String> aboutNames) {
         PrintWriter out = spec.commandLine().getOut();
         out.println("Answers of " + Quantity.of(students.size(), "student"));
-        Map<String, Map<String, QuestionTally>> tallies = byLesson(students.stream().map(Student::sheet).toList());
+        Map<String, Map<String, QuestionTally>> tallies =
+                byLesson(students.stream().map(Student::sheet).toList());
         tallies.forEach((lesson, questions) -> {
             out.println();
             out.println(printable(lesson));
@@ -268,7 +268,8 @@ final class Answers implements Callable<Integer> {
                         .forEach(each -> unchecked.merge(each, 1, Integer::sum)));
         List<String> lines = new ArrayList<>();
         unchecked.forEach((what, count) ->
-                lines.add("Not checked for %s: %s.".formatted(Quantity.of(count, "student"), what)));
+                lines.add(
+                        "Not checked for %s: %s.".formatted(Quantity.of(count, "student"), what)));
         for (Student student : students) {
             for (String each : student.corrected()) {
                 lines.add(

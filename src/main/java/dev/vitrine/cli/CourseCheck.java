@@ -79,8 +79,7 @@ final class CourseCheck {
 
     private Copy read(Path file) {
         List<Lesson> languages =
-                new LessonLibrary(file.toAbsolutePath().resolveSibling(""), LessonLibrary.ENGLISH)
-                        .languages().stream().map(each -> course.in(each).read(file)).toList();
+                course.languages().stream().map(each -> course.in(each).read(file)).toList();
         Lesson lesson = languages.getFirst();
         return new Copy(
                 lesson, new AnswerKey(languages, () -> runs.of(lesson, Map.of()).answers()));

@@ -34,8 +34,8 @@ import dev.vitrine.ui.export.PictureExport;
 import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
-import dev.vitrine.ui.lesson.LessonSidebar;
 import dev.vitrine.ui.lesson.AnswerSaving;
+import dev.vitrine.ui.lesson.LessonSidebar;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.WindowModel;
@@ -187,7 +187,9 @@ public final class VitrineWindow implements AutoCloseable {
                         glossary(stages),
                         notifications::cover);
         sessions.setLessonLayout(layout);
-        course = new CourseSwitch(regions, layout, view.stage(), () -> coursePage(own, stages, actions));
+        course =
+                new CourseSwitch(
+                        regions, layout, view.stage(), () -> coursePage(own, stages, actions));
         exercises =
                 new ExerciseSwitch(
                         new ExerciseSwitch.Parts(
@@ -254,7 +256,8 @@ public final class VitrineWindow implements AutoCloseable {
                 lesson, lessons.catalogueProperty(), stages, file -> lessons.start(file, 1));
     }
 
-    private CoursePage coursePage(UserLessons own, StageRecordings stages, LessonViewActions actions) {
+    private CoursePage coursePage(
+            UserLessons own, StageRecordings stages, LessonViewActions actions) {
         CoursePage page =
                 new CoursePage(
                         lesson,

@@ -77,8 +77,7 @@ final class CourseCheckTest {
                 { "parts": [{ "title": "Week 1", "about": "All.", "lessons": ["own", "grow"] }] }
                 """);
         Files.writeString(
-                german.resolve("own.json"),
-                "{ \"How many?\": \"Wie viele?\", \"Yes.\": \"Ja.\" }");
+                german.resolve("own.json"), "{ \"How many?\": \"Wie viele?\", \"Yes.\": \"Ja.\" }");
     }
 
     private void handIn(String name, List<Solution> solutions, Entry... answers)
@@ -168,7 +167,8 @@ final class CourseCheckTest {
         handIn("C", List.of(), answer.inCase(Diagnosis.NUMBER_MAX + 1));
 
         assertThat(check(shipped.folder()))
-                .endsWith("A,,1,1,0,0,0,0,0,1,8,1", "B,,0,1,0,0,0,0,1,1,7,0", "C,,0,0,0,0,0,1,0,,,");
+                .endsWith(
+                        "A,,1,1,0,0,0,0,0,1,8,1", "B,,0,1,0,0,0,0,1,1,7,0", "C,,0,0,0,0,0,1,0,,,");
     }
 
     @Test

@@ -8,7 +8,6 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
 

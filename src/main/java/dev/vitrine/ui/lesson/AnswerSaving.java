@@ -115,7 +115,10 @@ public final class AnswerSaving extends VBox {
                 button("delete-answers", english("Delete all and start again"), this::startAfresh));
         if (model != null) {
             buttons.add(
-                    button("keep-run", english("Keep only the answers of this run"), this::keepRun));
+                    button(
+                            "keep-run",
+                            english("Keep only the answers of this run"),
+                            this::keepRun));
         }
         buttons.add(cancel);
         show(
