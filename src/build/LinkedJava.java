@@ -4,6 +4,8 @@ import java.io.StringWriter;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,6 +19,19 @@ class LinkedJava {
     /// What no module requires: the log's output, German dates, and the names of files on systems
     /// that do not use UTF-8.
     private static final String MORE_MODULES = "org.slf4j.simple,jdk.localedata,jdk.charsets";
+
+    private static final String STREAMS = "kafka.streams";
+
+    /// jdeps cannot write this one. The exports go in place of `%s`.
+    private static final String STREAMS_DESCRIPTOR =
+            """
+            open module kafka.streams {
+                requires transitive kafka.clients;
+                requires org.slf4j;
+                requires com.fasterxml.jackson.databind;
+                requires java.management;
+            %s}
+            """;
 
     private static final String RELEASE = String.valueOf(Runtime.version().feature());
 
@@ -47,6 +62,11 @@ class LinkedJava {
                 automatic.add(module);
             }
         }
+        for (ModuleReference module : automatic) {
+            if (module.descriptor().name().equals(STREAMS)) {
+                removeSharedFolders(jarOf(module));
+            }
+        }
         describe(automatic);
         run(
                 "jlink",
@@ -59,6 +79,15 @@ class LinkedJava {
                         "--output=" + target));
     }
 
+    /// kafka-clients has resources in the same folders, which would become packages of two modules.
+    /// Kafka Streams needs these files only to log its version.
+    private static void removeSharedFolders(Path jar) throws IOException {
+        try (FileSystem files = FileSystems.newFileSystem(jar)) {
+            Files.deleteIfExists(files.getPath("common/message/SubscriptionInfoData.json"));
+            Files.deleteIfExists(files.getPath("kafka/kafka-streams-version.properties"));
+        }
+    }
+
     /// Writes the descriptors that some jars lack. jlink accepts no others.
     private void describe(List<ModuleReference> automatic) throws IOException {
         Path sources = work.resolve("descriptors");
@@ -69,7 +98,9 @@ class LinkedJava {
                                 "--ignore-missing-deps",
                                 "--module-path=" + modules,
                                 "--generate-open-module=" + sources));
-        automatic.forEach(module -> jdeps.add(jarOf(module).toString()));
+        automatic.stream()
+                .filter(module -> !module.descriptor().name().equals(STREAMS))
+                .forEach(module -> jdeps.add(jarOf(module).toString()));
         run("jdeps", jdeps);
         for (ModuleReference module : automatic) {
             ModuleDescriptor descriptor = module.descriptor();
@@ -78,6 +109,9 @@ class LinkedJava {
                             .resolve("versions")
                             .resolve(RELEASE)
                             .resolve("module-info.java");
+            if (descriptor.name().equals(STREAMS)) {
+                describeStreams(descriptor, source);
+            }
             Path classes = work.resolve("classes").resolve(descriptor.name());
             run(
                     "javac",
@@ -97,6 +131,14 @@ class LinkedJava {
                             classes.toString(),
                             "module-info.class"));
         }
+    }
+
+    /// jdeps fails on Kafka Streams with "Dependence on self".
+    private static void describeStreams(ModuleDescriptor streams, Path source) throws IOException {
+        StringBuilder exports = new StringBuilder();
+        streams.packages().forEach(name -> exports.append("    exports " + name + ";\n"));
+        Files.createDirectories(source.getParent());
+        Files.writeString(source, STREAMS_DESCRIPTOR.formatted(exports));
     }
 
     private Path jarOf(ModuleReference module) {

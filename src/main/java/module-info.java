@@ -5,6 +5,7 @@ import org.jspecify.annotations.NullMarked;
 module dev.vitrine {
     requires static org.jspecify;
     requires kafka.clients;
+    requires kafka.streams;
     requires re2j;
     requires org.slf4j;
     requires info.picocli;

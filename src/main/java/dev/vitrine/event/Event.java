@@ -958,6 +958,12 @@ public sealed interface Event {
         ASSIGNED
     }
 
+    /// What the state store of a Kafka Streams program of the app has now.
+    record CountsChanged(int node, long atMs, String client, List<Count> counts) implements Event {}
+
+    /// @param restored the part of the count that the program read from its changelog
+    record Count(int partition, String key, long count, long restored) {}
+
     /// A consumer does not fetch these of its partitions until it resumes them.
     record ConsumerPaused(
             int node, long atMs, String client, String group, Map<String, List<Integer>> partitions)

@@ -74,6 +74,10 @@ public enum Sign {
     NOTHING_MOVED("the words at an empty partition that old records do not move there"),
     KEY_ORDER("which record of a key in several partitions a group read first"),
     TABLE("the last value that a consumer has read for each key"),
+    REPARTITION_TOPIC(
+            "the repartition topic of a Kafka Streams program, which replaces the brokers"),
+    STATE_STORE("the counts of a Kafka Streams program, which replaces the brokers"),
+    CHANGELOG("the changelog of a Kafka Streams program, which replaces the brokers"),
     SEGMENT("the boxes of full segments"),
     ACTIVE_SEGMENT("the box of the active segment"),
     TOMBSTONE("the word at a tombstone"),

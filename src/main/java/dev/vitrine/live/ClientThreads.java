@@ -15,6 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// work. Kafka's code does not say when it waits. So the [TimeKeeper] looks at the state of each
 /// thread, and checks in for those that wait.
 final class ClientThreads implements Clock {
+    /// The threads of Kafka Streams are no [KafkaThread]s, and count like them.
+    private static final String STREAMS = "org.apache.kafka.streams.";
+
     private final Clock clock;
     private final TimeKeeper keeper;
 
@@ -28,7 +31,8 @@ final class ClientThreads implements Clock {
 
     @Override
     public long nowMs() {
-        if (Thread.currentThread() instanceof KafkaThread thread) {
+        Thread thread = Thread.currentThread();
+        if (thread instanceof KafkaThread || thread.getClass().getName().startsWith(STREAMS)) {
             TimeKeeper.Worker worker =
                     workers.computeIfAbsent(thread, _ -> keeper.new Worker(thread.getName()));
             worker.checkIn();

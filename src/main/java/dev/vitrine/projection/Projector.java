@@ -242,6 +242,7 @@ public final class Projector implements Copyable {
                 runs.progressed(e.client(), e.consumed());
             }
             case Event.ConsumerRebalanced e -> groups.rebalanced(e);
+            case Event.CountsChanged e -> runs.counted(e);
             case Event.ConsumerPaused e -> groups.paused(e);
             case Event.ClientBelieved e -> clientMetadata.onClientBelieved(e);
             case Event.RecordsLost e -> {

@@ -48,6 +48,7 @@ public final class RecordingFile {
     /// - 7: commit 29b7f2f5
     /// - 8: has `SegmentsChanged`, a producer's newest records, and whether a client crashed
     /// - 9: has the `sender` of a request
+    /// - 10: has `CountsChanged`
     static final int VERSION = 10;
 
     /// The oldest version that can be read: the first release.

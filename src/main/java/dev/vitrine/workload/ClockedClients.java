@@ -76,7 +76,7 @@ final class ClockedClients {
 
     private ClockedClients() {}
 
-    static Producer<String, byte[]> producer(ProducerConfig config, ClusterTime time) {
+    static <K> Producer<K, byte[]> producer(ProducerConfig config, ClusterTime time) {
         Constructor<?> constructor =
                 constructor(
                         KafkaProducer.class,
@@ -89,8 +89,8 @@ final class ClockedClients {
                         ApiVersions.class,
                         Time.class);
         @SuppressWarnings("unchecked")
-        Producer<String, byte[]> made =
-                (Producer<String, byte[]>)
+        Producer<K, byte[]> made =
+                (Producer<K, byte[]>)
                         call(() ->
                                 constructor.newInstance(
                                         config,

@@ -90,7 +90,7 @@ public final class ConsumerHistory {
     }
 
     /// The value without the record's id and without the dots that fill it up.
-    private static String content(String value, @Nullable RecordId id) {
+    static String content(String value, @Nullable RecordId id) {
         int start = id == null ? 0 : Math.min(value.length(), id.toString().length());
         String rest = value.substring(start);
         int end = rest.length();

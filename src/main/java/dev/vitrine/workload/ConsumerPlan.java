@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// The configuration of a lesson's consumer. It reads from the earliest record unless its group has
 /// committed offsets or its settings say otherwise.
@@ -41,6 +42,9 @@ public record ConsumerPlan(
     private static final String ERRORS = "-errors";
     private static final String RESULTS = "-producer";
 
+    /// Kafka Streams begins the names of its topics with that of its group.
+    private static final Pattern APPLICATION = Pattern.compile("[A-Za-z0-9._-]{1,200}");
+
     /// It finishes every record.
     public static final int NEVER_STUCK = -1;
 
@@ -56,6 +60,19 @@ public record ConsumerPlan(
         /// `after processing`
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    /// What a Kafka Streams program counts its records by.
+    public enum CountsBy {
+        /// It is a plain consumer.
+        NOTHING,
+        KEY,
+        /// It needs a repartition topic.
+        VALUE;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -92,8 +109,13 @@ public record ConsumerPlan(
     /// @param topic empty for none
     /// @param transactionalId if not empty, it commits its results and its offsets in the same
     ///   transaction
-    public record Output(String topic, String transactionalId) {
+    /// @param countsBy makes it a Kafka Streams program, which writes only to its own topics
+    public record Output(String topic, String transactionalId, CountsBy countsBy) {
         public static final Output NONE = new Output("", "");
+
+        public Output(String topic, String transactionalId) {
+            this(topic, transactionalId, CountsBy.NOTHING);
+        }
 
         public Output {
             if (topic.isEmpty() && !transactionalId.isEmpty()) {
@@ -145,6 +167,23 @@ public record ConsumerPlan(
             throw new WorkloadException(
                     "a consumer with a transactionalId needs a group, and commits in its"
                             + " transactions: leave out commit");
+        }
+        if (output.countsBy() != CountsBy.NOTHING) {
+            ClientNames.check("producer", name + RESULTS);
+            if (topics.size() > 1 || !APPLICATION.matcher(group).matches()) {
+                throw new WorkloadException(
+                        "a consumer with countsBy reads one topic, and needs a group that can be"
+                                + " part of a topic's name");
+            }
+            if (commit != Commit.AUTO
+                    || processingMs > 0
+                    || stuckAfter != NEVER_STUCK
+                    || !failures.equals(Failures.NONE)
+                    || !output.topic().isEmpty()) {
+                throw new WorkloadException(
+                        "a consumer with countsBy only counts: leave out commit, processingMs,"
+                                + " stuckAfter, failsOn and writesTo");
+            }
         }
         ClientSettings.checkConsumer(settings);
     }
@@ -213,6 +252,16 @@ public record ConsumerPlan(
     /// The client ids that the producers of a consumer have, if it has any.
     public static List<String> producersOf(String consumer) {
         return List.of(consumer + RESULTS, consumer + ERRORS);
+    }
+
+    /// Whether it is a Kafka Streams program.
+    public boolean isStreams() {
+        return output.countsBy() != CountsBy.NOTHING;
+    }
+
+    /// The client id of the producer of a pipeline or a Kafka Streams program.
+    String producerName() {
+        return name + RESULTS;
     }
 
     /// The producer that writes the results.

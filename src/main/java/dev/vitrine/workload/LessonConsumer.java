@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 
 /// A consumer of the lesson: Kafka's own client on its own thread, with the cluster's time. It
 /// reports each record that it reads to the [Ledger], in order.
-public final class LessonConsumer {
+public final class LessonConsumer extends ReadingClient {
     /// How long it waits for a topic's metadata before it checks whether it must stop.
     private static final Duration LOOK = Duration.ofSeconds(1);
 
@@ -128,11 +128,12 @@ public final class LessonConsumer {
         this.thread = ClusterTime.newThread("consumer-" + plan.name(), this::run);
     }
 
+    @Override
     void start() {
         thread.start();
     }
 
-    private static Event started(ConsumerPlan plan, long nowMs) {
+    static Event started(ConsumerPlan plan, long nowMs) {
         return new Event.ClientStarted(
                 Event.OUTSIDE,
                 nowMs,
@@ -143,6 +144,7 @@ public final class LessonConsumer {
                 plan.summary());
     }
 
+    @Override
     public ConsumerPlan plan() {
         return plan;
     }
@@ -369,6 +371,7 @@ public final class LessonConsumer {
     }
 
     /// See [ClusterTime#skipped].
+    @Override
     void timeSkipped() {
         time.skipped();
         failed.timeSkipped();
@@ -417,7 +420,7 @@ public final class LessonConsumer {
         return byTopic(kafka.assignment());
     }
 
-    private static Map<String, List<Integer>> byTopic(Collection<TopicPartition> ids) {
+    static Map<String, List<Integer>> byTopic(Collection<TopicPartition> ids) {
         Map<String, List<Integer>> byTopic = new TreeMap<>();
         for (TopicPartition id : ids) {
             byTopic.computeIfAbsent(id.topic(), _ -> new ArrayList<>()).add(id.partition());
@@ -496,11 +499,13 @@ public final class LessonConsumer {
 
     /// Pauses or resumes fetching. The consumer stays in its group. It reports the change at once,
     /// even while time is paused.
+    @Override
     void setPaused(boolean paused) {
         pausing = paused;
         kafka.wakeup();
     }
 
+    @Override
     boolean isPaused() {
         return pausing && !stopping;
     }
@@ -546,6 +551,7 @@ public final class LessonConsumer {
 
     /// Stops the consumer. It has one second to commit and to leave its group. Blocks until it has
     /// stopped.
+    @Override
     void stop() {
         if (!crashing && !isStopped()) {
             events.accept(new Event.ConsumerStopping(Event.OUTSIDE, clock.nowMs(), plan.name()));
@@ -572,11 +578,13 @@ public final class LessonConsumer {
     }
 
     /// Stops the consumer like a crash of its process. Blocks until it has stopped.
+    @Override
     void crash() {
         crashing = true;
         stop();
     }
 
+    @Override
     boolean isStopped() {
         return ended || !thread.isAlive();
     }

@@ -47,7 +47,7 @@ public final class Workload implements AutoCloseable {
 
     private boolean auditsEnded;
     private final Map<String, LessonProducer> producers = new TreeMap<>();
-    private final Map<String, LessonConsumer> consumers = new TreeMap<>();
+    private final Map<String, ReadingClient> consumers = new TreeMap<>();
     private final Set<String> heldRates = new HashSet<>();
     private boolean closed;
 
@@ -129,10 +129,17 @@ public final class Workload implements AutoCloseable {
     /// Starts a consumer. It may have the name of a stopped client.
     ///
     /// @throws WorkloadException with one sentence when it fails
-    public synchronized LessonConsumer startConsumer(ConsumerPlan plan) {
+    public synchronized ReadingClient startConsumer(ConsumerPlan plan) {
         checkFree(plan.name());
-        LessonConsumer started =
-                new LessonConsumer(plan, bootstrap.get(), run, ledger, history, clock, events);
+        ReadingClient started =
+                plan.isStreams()
+                        ? new LessonStreams(
+                                plan,
+                                bootstrap.get(),
+                                clock,
+                                new StreamsReports(plan, run, ledger, history, clock, events))
+                        : new LessonConsumer(
+                                plan, bootstrap.get(), run, ledger, history, clock, events);
         consumers.put(plan.name(), started);
         started.start();
         return started;
@@ -143,7 +150,7 @@ public final class Workload implements AutoCloseable {
             throw new WorkloadException("the cluster is closed");
         }
         producers.values().removeIf(LessonProducer::isStopped);
-        consumers.values().removeIf(LessonConsumer::isStopped);
+        consumers.values().removeIf(ReadingClient::isStopped);
         if (producers.containsKey(name) || consumers.containsKey(name)) {
             throw new WorkloadException("there is already a client " + name);
         }
@@ -223,7 +230,7 @@ public final class Workload implements AutoCloseable {
 
     private synchronized void setPaused(String client, boolean paused) {
         LessonProducer producer = producers.get(client);
-        LessonConsumer consumer = consumers.get(client);
+        ReadingClient consumer = consumers.get(client);
         if (producer != null) {
             producer.setPaused(paused);
         } else if (consumer != null) {
@@ -236,7 +243,7 @@ public final class Workload implements AutoCloseable {
     /// Whether a client is running and paused.
     public synchronized boolean isPaused(String client) {
         LessonProducer producer = producers.get(client);
-        LessonConsumer consumer = consumers.get(client);
+        ReadingClient consumer = consumers.get(client);
         return (producer != null && producer.isPaused())
                 || (consumer != null && consumer.isPaused());
     }
@@ -257,7 +264,7 @@ public final class Workload implements AutoCloseable {
 
     /// Null when no such consumer is running.
     public synchronized @Nullable ConsumerPlan consumerPlan(String name) {
-        LessonConsumer found = consumers.get(name);
+        ReadingClient found = consumers.get(name);
         return found == null || found.isStopped() ? null : found.plan();
     }
 
@@ -281,7 +288,7 @@ public final class Workload implements AutoCloseable {
     ///
     /// @throws WorkloadException when the client is not running
     public void stop(String name) {
-        end(name, LessonProducer::stop, LessonConsumer::stop);
+        end(name, LessonProducer::stop, ReadingClient::stop);
     }
 
     /// Stops a client like a crash of its process. A consumer commits nothing more and does not
@@ -290,13 +297,13 @@ public final class Workload implements AutoCloseable {
     ///
     /// @throws WorkloadException when the client is not running
     public void crash(String name) {
-        end(name, LessonProducer::crash, LessonConsumer::crash);
+        end(name, LessonProducer::crash, ReadingClient::crash);
     }
 
     private void end(
-            String name, Consumer<LessonProducer> ofProducer, Consumer<LessonConsumer> ofConsumer) {
+            String name, Consumer<LessonProducer> ofProducer, Consumer<ReadingClient> ofConsumer) {
         LessonProducer producer;
-        LessonConsumer consumer;
+        ReadingClient consumer;
         synchronized (this) {
             producer = producers.remove(name);
             consumer = consumers.remove(name);
@@ -372,7 +379,7 @@ public final class Workload implements AutoCloseable {
     /// Lets all clients read the clock again, after time was skipped.
     public synchronized void wakeClients() {
         producers.values().forEach(LessonProducer::timeSkipped);
-        consumers.values().forEach(LessonConsumer::timeSkipped);
+        consumers.values().forEach(ReadingClient::timeSkipped);
         administrator.timeSkipped();
         hand.timeSkipped();
     }
@@ -388,19 +395,19 @@ public final class Workload implements AutoCloseable {
     /// Stops all clients normally: they have a moment to send, to commit and to leave their groups.
     @Override
     public void close() {
-        close(LessonProducer::stop, LessonConsumer::stop);
+        close(LessonProducer::stop, ReadingClient::stop);
     }
 
     /// Stops all clients without waiting for a broker. For a cluster that is deleted next.
     public void abort() {
-        close(LessonProducer::crash, LessonConsumer::crash);
+        close(LessonProducer::crash, ReadingClient::crash);
     }
 
-    private void close(Consumer<LessonProducer> ofProducer, Consumer<LessonConsumer> ofConsumer) {
+    private void close(Consumer<LessonProducer> ofProducer, Consumer<ReadingClient> ofConsumer) {
         List<Thread> ends = new ArrayList<>();
         synchronized (this) {
             closed = true;
-            for (LessonConsumer each : consumers.values()) {
+            for (ReadingClient each : consumers.values()) {
                 ends.add(Thread.ofVirtual().start(() -> ofConsumer.accept(each)));
             }
             for (LessonProducer each : producers.values()) {

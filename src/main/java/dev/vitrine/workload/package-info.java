@@ -5,7 +5,8 @@
 ///
 /// 1. [Workload] starts and stops the clients.
 /// 2. [LessonProducer] and [LessonConsumer] run one client each, as its [ProducerPlan] or
-///    [ConsumerPlan] says.
+///    [ConsumerPlan] says. [LessonStreams] runs the [CountingTopology] with Kafka Streams, on
+///    [StreamsClients].
 /// 3. [ClockedClients] creates Kafka's clients with the cluster's clock.
 /// 4. [Ledger] tracks every record. Its changes are [LedgerEntry] values, applied to a
 ///    [LedgerState]; [RecordFate] is the result for one record.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ConsumerPlan.CountsBy;
 import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
 
@@ -110,6 +111,29 @@ final class ClientPlansTest {
         assertRejected(
                 () -> ConsumerPlan.of("ann", "", "orders").withOutput(inTransactions),
                 "needs a group");
+    }
+
+    @Test
+    void aConsumerThatCountsReadsOneTopicAndDoesNothingElse() {
+        Output counts = new Output("", "", CountsBy.VALUE);
+        ConsumerPlan counter = consumer.withOutput(counts);
+        assertThat(CountingTopology.topicsOf(counter))
+                .containsExactly("billing-by-value-repartition", "billing-counts-changelog");
+
+        for (String group : List.of("", "two words")) {
+            assertRejected(
+                    () -> ConsumerPlan.of("ann", group, "orders").withOutput(counts),
+                    "part of a topic's name");
+        }
+        assertRejected(
+                () -> ConsumerPlan.of("ann", "g", List.of("a", "b"), Map.of()).withOutput(counts),
+                "reads one topic");
+        assertRejected(() -> counter.with(Commit.NEVER, 0), "only counts");
+        assertRejected(() -> counter.with(Commit.AUTO, 5), "only counts");
+        assertRejected(() -> counter.withStuckAfter(1), "only counts");
+        assertRejected(() -> counter.withFailures(new Failures("x", true, "")), "only counts");
+        assertRejected(
+                () -> consumer.withOutput(new Output("bills", "", CountsBy.KEY)), "only counts");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.expression;
 
+import dev.vitrine.event.Event.Count;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.ClientMetadata;
@@ -9,6 +10,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /// The functions about clients and their requests.
 ///
@@ -61,6 +63,18 @@ record ClientFunctions(Snapshot snapshot, boolean hasProgram) {
                                 KafkaNames.isSameApi(each.api(), api) && is(client, each.from()))
                         .mapToLong(each -> Math.max(0, snapshot.atMs() - each.atMs()))
                         .max()
+                        .orElse(Value.NONE));
+    }
+
+    /// A program that does not run has no counts.
+    Value count(String name, String key, ToLongFunction<Count> part) {
+        ClientView client = snapshot.client(name);
+        List<Count> counts = client != null && client.isHere() ? client.run().counts() : List.of();
+        return Value.of(
+                counts.stream()
+                        .filter(each -> each.key().equals(key))
+                        .mapToLong(part)
+                        .reduce(Long::sum)
                         .orElse(Value.NONE));
     }
 

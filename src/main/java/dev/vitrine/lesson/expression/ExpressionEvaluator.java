@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.expression;
 
+import dev.vitrine.event.Event.Count;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.expression.Expression.Argument;
 import dev.vitrine.lesson.expression.Expression.Operator;
@@ -222,6 +223,9 @@ public final class ExpressionEvaluator {
             case PER -> MeasureFunctions.per(computed(arguments, 0), computed(arguments, 1));
             case REQUESTS, REQUEST_BYTES, RESPONSE_BYTES, ERRORS ->
                     clients().ofClient(function, name(arguments), name(arguments, 1));
+            case COUNT_OF -> clients().count(name(arguments), name(arguments, 1), Count::count);
+            case RESTORED_OF ->
+                    clients().count(name(arguments), name(arguments, 1), Count::restored);
             case GAVE_UP -> clients().gaveUp(name(arguments));
             case GAVE_UP_WITH -> clients().gaveUp(name(arguments), name(arguments, 1));
             case METRIC_VALUE -> metric(name(arguments));

@@ -145,6 +145,18 @@ public enum Function {
     LOST("lost", NUMBER, "the number of acknowledged records that are lost", TOPIC),
     DUPLICATES("duplicates", NUMBER, "the number of records that are in the log again", TOPIC),
     CONSUMED("consumed", NUMBER, "the number of records that a consumer has read", CONSUMER),
+    COUNT_OF(
+            "countOf",
+            NUMBER,
+            "the count of a key in the state store of a consumer with countsBy, or none",
+            CONSUMER,
+            KEY),
+    RESTORED_OF(
+            "restoredOf",
+            NUMBER,
+            "the part of that count that the consumer read from its changelog, or none",
+            CONSUMER,
+            KEY),
     REREAD(
             "reread",
             NUMBER,

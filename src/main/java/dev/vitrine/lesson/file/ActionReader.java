@@ -17,8 +17,10 @@ import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ConsumerPlan.CountsBy;
 import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
+import dev.vitrine.workload.CountingTopology;
 import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.NewOffsets;
@@ -32,6 +34,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -53,6 +56,11 @@ public final class ActionReader {
 
     /// The size of the records of each producer that was read.
     private final Map<String, Integer> recordBytes = new TreeMap<>();
+
+    /// The values that producers send.
+    private final Set<String> values = new TreeSet<>();
+
+    private boolean countsValues;
 
     /// @param symbols the names that exist; gets those that the actions create
     ActionReader(String source, SymbolTable symbols) {
@@ -198,6 +206,7 @@ public final class ActionReader {
             recordBytes.put(plan.name(), plan.recordBytes());
             symbols.producers().add(plan.name());
             symbols.keys().addAll(plan.keys());
+            addValues(fields.texts("values"));
             if (plan.isTransactional()) {
                 symbols.transactionalIds().add(plan.transactionalId());
             }
@@ -262,9 +271,23 @@ public final class ActionReader {
             if (!plan.group().isEmpty()) {
                 symbols.groups().add(plan.group());
             }
+            for (String own : CountingTopology.topicsOf(plan)) {
+                symbols.partitions()
+                        .put(own, symbols.partitions().getOrDefault(topics.getFirst(), 1));
+            }
+            countsValues |= plan.output().countsBy() == CountsBy.VALUE;
+            addValues(List.of());
             return new Action.StartConsumer(plan);
         } catch (WorkloadException e) {
             throw fields.wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// A program that counts by value makes each value a key.
+    private void addValues(List<String> more) {
+        more.stream().filter(value -> !value.isEmpty()).forEach(values::add);
+        if (countsValues) {
+            symbols.keys().addAll(values);
         }
     }
 
@@ -276,7 +299,10 @@ public final class ActionReader {
     }
 
     private Output output(SchemaFields fields) {
-        return new Output(existingTopic(fields, "writesTo"), fields.text("transactionalId"));
+        return new Output(
+                existingTopic(fields, "writesTo"),
+                fields.text("transactionalId"),
+                CountsBy.valueOf(fields.text("countsBy").toUpperCase(Locale.ROOT)));
     }
 
     private static Commit commit(SchemaFields fields) {
@@ -396,6 +422,7 @@ public final class ActionReader {
     private Action send(SchemaFields fields) {
         String value = fields.text("value");
         fields.check("value", () -> ProducerPlan.checkContent(value));
+        addValues(List.of(value));
         String key = fields.text("key");
         if (!key.isEmpty()) {
             symbols.keys().add(key);

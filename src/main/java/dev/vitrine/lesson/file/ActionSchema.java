@@ -20,6 +20,7 @@ import dev.vitrine.lesson.file.ObjectSchema.Kind.Text;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
+import dev.vitrine.workload.ConsumerPlan.CountsBy;
 import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
@@ -185,6 +186,12 @@ public final class ActionSchema {
                             new Text(),
                             "The transactional.id of a pipeline. It commits its results and its"
                                     + " offsets in the same transaction."),
+                    field(
+                            "countsBy",
+                            new OneOf(Stream.of(CountsBy.values()).map(CountsBy::text).toList())
+                                    .orElse(CountsBy.NOTHING.text()),
+                            "The consumer is a Kafka Streams program that counts its records by key"
+                                    + " or by value. Its group is the application.id."),
                     field("settings", new Settings(), "More settings of Kafka's consumer."));
 
     static final ObjectSchema SEND =

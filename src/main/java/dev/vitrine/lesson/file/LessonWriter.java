@@ -445,6 +445,7 @@ public final class LessonWriter {
         json.put("deadLetterTopic", plan.failures().deadLetterTopic());
         json.put("writesTo", plan.output().topic());
         json.put("transactionalId", plan.output().transactionalId());
+        json.put("countsBy", plan.output().countsBy().text());
         json.put("settings", plan.settings());
     }
 }

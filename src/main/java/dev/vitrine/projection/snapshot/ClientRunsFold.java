@@ -4,6 +4,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TransactionState;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ public final class ClientRunsFold implements Copyable {
         long recordsBefore;
         boolean wasToldToStop;
         boolean hasCrashed;
+        List<Event.Count> counts = List.of();
 
         /// Empty for none, and when a newer producer has taken it over.
         String transactionalId = "";
@@ -82,6 +84,13 @@ public final class ClientRunsFold implements Copyable {
         }
     }
 
+    public void counted(Event.CountsChanged event) {
+        Run run = runs.get(event.client());
+        if (run != null) {
+            run.counts = event.counts();
+        }
+    }
+
     void stopped(Event.ClientStopped event) {
         Run run = runs.get(event.client());
         if (run != null) {
@@ -117,13 +126,15 @@ public final class ClientRunsFold implements Copyable {
                         : ofGroup(group.isEmpty() ? client : group);
         Run run = runs.get(client);
         return run == null
-                ? new ClientRun(ordinal, ClientRun.UNKNOWN, false, false, ClientRun.UNKNOWN, 0)
+                ? new ClientRun(
+                        ordinal, ClientRun.UNKNOWN, false, false, ClientRun.UNKNOWN, 0, List.of())
                 : new ClientRun(
                         ordinal,
                         run.startedAtMs,
                         run.wasToldToStop,
                         run.hasCrashed,
                         run.producerEpoch,
-                        run.recordsBefore);
+                        run.recordsBefore,
+                        run.counts);
     }
 }

@@ -103,6 +103,8 @@ final class ActionCommands {
             case Action.Configure change -> configure(change);
             case Action.SendRecord send -> send(send);
             case Action.StartProducer(ProducerPlan plan) -> produce(plan);
+            case Action.StartConsumer(ConsumerPlan plan) when plan.isStreams() ->
+                    serve(say("A program calls %s.", "KafkaStreams.start()"), action);
             case Action.StartConsumer(ConsumerPlan plan) -> consume(plan);
             case Action.StopClient _ ->
                     serve(say("A program closes its client. Ctrl+C stops a tool."), action);

@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.TopicUse;
 import dev.vitrine.workload.ConsumerPlan;
+import dev.vitrine.workload.CountingTopology;
 
 import org.jspecify.annotations.Nullable;
 
@@ -152,6 +153,11 @@ final class Programs {
                 clients.stream()
                         .flatMap(use -> ClientIds.streamsInstance(use.clientId()).stream())
                         .findFirst();
+        if (clients.stream()
+                .anyMatch(use ->
+                        use.inApp() && use.writes().contains(CountingTopology.changelog(group)))) {
+            return program(Program.Kind.STREAMS, clients, group);
+        }
         if (instance.isEmpty()) {
             return program(Program.Kind.PLAIN, clients, group);
         }

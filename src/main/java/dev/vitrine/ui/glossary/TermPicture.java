@@ -238,6 +238,9 @@ record TermPicture(
                     of("exactly-once", FIRST)
                             .at(Sign.TRANSACTION, new Subject.OfTopic("bills"))
                             .with(TRANSACTION, MARKER, CONSUMER_GROUP, COMMITTED_OFFSET);
+            case REPARTITION_TOPIC -> of("streams").at(Sign.REPARTITION_TOPIC);
+            case STATE_STORE -> of("streams").at(Sign.STATE_STORE).with(Term.STATE_STORE);
+            case CHANGELOG -> of("streams").at(Sign.CHANGELOG).with(Term.CHANGELOG);
             case UNCLEAN_ELECTION ->
                     of("unclean-election", FIRST, SECOND)
                             .at(Sign.UNCLEAN_LEADER, broker(2))

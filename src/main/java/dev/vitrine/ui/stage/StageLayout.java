@@ -18,6 +18,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Draws the stage at the closest [ZoomLevel] at which all partitions fit, or at the one that the
@@ -215,6 +216,10 @@ public final class StageLayout implements DrawingSource {
             return drawNow(input, measure);
         }
         Snapshot delayed = flow.at(input.snapshot(), frameMs);
+        if (StreamsPicture.wanted(options, input.snapshot()).isPresent()) {
+            // No records travel there, so logs and counts change together.
+            return drawNow(input, measure);
+        }
         if (shown == ZoomLevel.RECORDS || (shown == ZoomLevel.LANES && needs != null)) {
             RecordDots.want(contents, input.snapshot(), flow.ways());
         }
@@ -277,6 +282,12 @@ public final class StageLayout implements DrawingSource {
             motion.clear();
             rested = null;
             return empty(input, measure);
+        }
+        Optional<StreamsPicture.Program> program = StreamsPicture.wanted(options, input.snapshot());
+        if (program.isPresent()) {
+            rested = null;
+            motion.clear();
+            return new StreamsPicture(program.get(), input, content, contents, measure).draw();
         }
         if (GroupsSideBySide.isWanted(options)) {
             rested = null;

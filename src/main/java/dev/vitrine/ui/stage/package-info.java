@@ -36,7 +36,8 @@
 ///    `NoteOnCard`, like `LingeringNote` and `BatchCosts`, which `BatchSigns` switch on. Their
 ///    words at records are `BadRecordWords`, `MissedRecords`, `AgeLimit`, `TombstoneWords` and
 ///    `KeyWords` (from `KeyedRecords`). [GroupsSideBySide] can replace the brokers: each
-///    `GroupColumn` has the `HandoverLanes` of the `Handover` in a `LastChange`
+///    `GroupColumn` has the `HandoverLanes` of the `Handover` in a `LastChange`. The
+///    `StreamsPicture` with its `StreamsTopic`s can replace the brokers, too
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`
 ///    moves the records, and `LineSigns` shows barriers and answers
