@@ -37,7 +37,7 @@ export async function inspect (browser, file) {
 
     const questions = await page.locator('.question').count()
     const pictures = await page.locator('.shapes > defs > g').count()
-    const answers = await page.locator('details').evaluateAll(all =>
+    const answers = await page.locator('details:not(.hint)').evaluateAll(all =>
       all.map(each => [...each.querySelectorAll('p')].map(text => text.textContent).join(' ')))
     if (answers.length !== questions) {
       defects.push(`there are ${questions} questions and ${answers.length} answers`)
@@ -63,7 +63,7 @@ async function unfoldAnswers (page) {
   if (await page.locator('.right:visible').count() > 0) {
     defects.push('an answer is not folded on the screen')
   }
-  for (const [place, answer] of (await page.locator('details:not([open])').elementHandles()).entries()) {
+  for (const [place, answer] of (await page.locator('details:not([open], .hint)').elementHandles()).entries()) {
     await (await answer.$('summary')).tap()
     if (!await (await answer.$('.right'))?.isVisible()) {
       defects.push(`a tap does not show answer ${place + 1}`)

@@ -42,9 +42,8 @@ function json (name) {
   return JSON.parse(readFileSync(join(root, 'scenarios', `${name}.json`), 'utf8'))
 }
 
-// A challenge has no hand-out.
 function lessonsOfTheCourse () {
-  return json('course').parts.flatMap(part => part.lessons).filter(id => !json(id).challenge)
+  return json('course').parts.flatMap(part => part.lessons)
 }
 
 async function write (lesson, file) {

@@ -1,5 +1,13 @@
 package dev.vitrine.cli;
 
+import java.util.stream.Stream;
+import java.util.Optional;
+import dev.vitrine.ui.handout.TaskPage;
+import dev.vitrine.ui.handout.QuestionPage;
+import dev.vitrine.ui.handout.ChallengeTranscript;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.exercise.StarterFiles;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
@@ -43,7 +51,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "handout",
         description =
-                "Write a lesson as one HTML file for students: its texts, questions and pictures,"
+                "Write a lesson, a challenge or an exercise as one HTML file for students: its texts, questions and pictures,"
                         + " and the answers folded away. It can be read on a phone and printed."
                         + " Plays the lesson first, because the run gives the answers.",
         sortOptions = false)
@@ -61,7 +69,7 @@ final class Handout implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "LESSON",
-            description = "The lesson's file, or its id as the command lessons lists it.")
+            description = "The lesson's file, or its id as the commands lessons and exercise list it.")
     private String lesson = "";
 
     @Option(
@@ -72,6 +80,13 @@ final class Handout implements Callable<Integer> {
                             + " Default: the lesson's id with the ending .html, in this folder.")
     private @Nullable Path output;
 
+    @Option(
+            names = "--no-answers",
+            description =
+                    "Leave out the answers, hints and solutions, and the explanations and pictures"
+                            + " that would tell them. The default file ends with -no-answers.html.")
+    private boolean hasNoAnswers;
+
     @Mixin private LanguageOption in = new LanguageOption();
 
     @Spec private CommandSpec spec;
@@ -80,35 +95,100 @@ final class Handout implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         in.use();
         Path file = in.file(lesson);
-        Lesson parsed = in.read(file);
-        if (parsed.isChallenge()) {
-            throw new CommandException(
-                    lesson + " is a challenge, and a hand-out needs a lesson with steps");
-        }
-        Path to = output == null ? Path.of(parsed.id() + ".html") : output;
+        Lesson parsed = in.isExercise(file) ? in.readExercise(file) : in.read(file);
+        Path to =
+                output == null
+                        ? Path.of(parsed.id() + (hasNoAnswers ? "-no-answers" : "") + ".html")
+                        : output;
         check(file, to);
+        Optional<String> page =
+                parsed.isExercise()
+                        ? Optional.of(task(parsed).ofExercise(commands(file)))
+                        : play(parsed);
+        page.ifPresent(text -> write(text, to));
+        return page.isPresent() ? 0 : ExitCodes.FAILED;
+    }
+
+    private TaskPage task(Lesson parsed) {
+        return new TaskPage(parsed, in.library().language(), !hasNoAnswers);
+    }
+
+    /// What a student types to begin an exercise. The hand-out is read on other computers, so they
+    /// have no path of this one.
+    private List<String> commands(Path exercise) {
+        String name =
+                in.library().exercises().find(lesson).filter(exercise::equals).isPresent()
+                        ? lesson
+                        : String.valueOf(exercise.getFileName());
+        String typed = name.contains(" ") ? '"' + name + '"' : name;
+        String test = "vitrine test " + typed + " -- ";
+        try {
+            List<String> tests =
+                    StarterFiles.of(exercise).stream()
+                            .map(StarterFiles::commandFor)
+                            .filter(command -> !command.isEmpty())
+                            .map(test::concat)
+                            .toList();
+            return tests.isEmpty()
+                    ? List.of(test + "python3 program.py")
+                    : Stream.concat(
+                                    Stream.of("vitrine exercise " + typed + " --starter ."),
+                                    tests.stream())
+                            .toList();
+        } catch (IOException e) {
+            throw new CommandException(
+                    "the starter files of " + lesson + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// The page of a lesson or a challenge; empty if it has stopped.
+    private Optional<String> play(Lesson parsed) throws InterruptedException {
         HeadlessDrawing.start();
         EventHub hub = new EventHub();
         try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player = Player.open(parsed, parsed.timings(), hub, config -> config)) {
-            LessonTranscript transcript =
-                    new LessonTranscript(parsed, new SvgStage(new LessonStage(player, feed)));
+                Player player = Player.open(parsed, parsed.timings(), hub, ClusterConfig::repeatable)) {
+            SvgStage stage = new SvgStage(new LessonStage(player, feed));
             player.setHurrying(true);
-            Outcome outcome = player.play(transcript);
-            PrintWriter err = spec.commandLine().getErr();
-            if (!outcome.broken().isEmpty()) {
-                err.println("There is no hand-out: the lesson stopped: " + outcome.broken());
-                return ExitCodes.FAILED;
+            if (parsed.isChallenge()) {
+                ChallengeTranscript tested = new ChallengeTranscript(stage, player::now);
+                return hasEnded(player.play(tested))
+                        ? Optional.of(task(parsed).ofChallenge(tested))
+                        : Optional.empty();
             }
-            for (FactResult wrong : outcome.wrong()) {
-                err.println(TextLesson.wrong(wrong));
-            }
-            write(
-                    HandoutPage.of(
-                            parsed, transcript, in.library().glossary(), in.library().language()),
-                    to);
+            LessonTranscript transcript = new LessonTranscript(parsed, stage);
+            return hasEnded(player.play(transcript))
+                    ? Optional.of(page(parsed, transcript))
+                    : Optional.empty();
         }
-        return 0;
+    }
+
+    /// Also prints what went wrong.
+    private boolean hasEnded(Outcome outcome) {
+        PrintWriter err = spec.commandLine().getErr();
+        if (!outcome.broken().isEmpty()) {
+            err.println("There is no hand-out: the lesson stopped: " + outcome.broken());
+            return false;
+        }
+        for (FactResult wrong : outcome.wrong()) {
+            err.println(TextLesson.wrong(wrong));
+        }
+        return true;
+    }
+
+    private String page(Lesson parsed, LessonTranscript transcript) {
+        LessonLibrary library = in.library();
+        if (!hasNoAnswers) {
+            return HandoutPage.of(parsed, transcript, library.glossary(), library.language());
+        }
+        if (QuestionPage.leavesOutSentences(parsed)) {
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "The sentences after the first question are left out, because they may"
+                                    + " tell an answer. To keep them, check them, and give at least one step"
+                                    + " \"onPaper\": a text that replaces it.");
+        }
+        return QuestionPage.of(parsed, transcript, library.language());
     }
 
     private void check(Path lessonFile, Path to) {

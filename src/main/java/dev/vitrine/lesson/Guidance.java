@@ -23,6 +23,7 @@ import java.util.function.UnaryOperator;
 /// @param repeat the id of the lesson that teaches the answer to the step's question; empty for
 ///   none
 /// @param notes what only the speaker of a lecture reads; may be empty
+/// @param onPaper replaces the step in a hand-out without answers; may be empty
 /// @param values the expressions in the step's texts, by their text between the braces
 /// @param references the phrases of the step's texts that refer to the stage
 /// @param trial the controls and references of what the student can try
@@ -34,6 +35,7 @@ public record Guidance(
         List<Term> introduces,
         String repeat,
         String notes,
+        String onPaper,
         Map<String, ParsedExpression> values,
         List<Reference> references,
         Trial trial) {
@@ -46,7 +48,7 @@ public record Guidance(
 
     /// For texts without values.
     public Guidance(String turn, boolean running, List<Term> introduces) {
-        this(turn, null, running, false, introduces, "", "", Map.of(), List.of(), Trial.NONE);
+        this(turn, null, running, false, introduces, "", "", "", Map.of(), List.of(), Trial.NONE);
     }
 
     /// This guidance with the present values.
@@ -59,6 +61,7 @@ public record Guidance(
                 introduces,
                 repeat,
                 change.apply(notes),
+                change.apply(onPaper),
                 values,
                 references.stream().map(each -> each.withValues(change, facts)).toList(),
                 trial.withValues(change, facts));

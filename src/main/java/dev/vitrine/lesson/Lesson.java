@@ -175,6 +175,11 @@ public record Lesson(
             String explanation,
             String variation,
             Guidance guidance) {
+        /// Whether the output of the step before stays, because the question may be about it.
+        public boolean keepsOutput() {
+            return question != null && actions.isEmpty();
+        }
+
         /// This step with other actions.
         public Step withActions(List<Action> others) {
             return new Step(

@@ -37,10 +37,15 @@ public sealed interface Question {
     record OfChoice(String text, List<Choice> choices) implements Question {}
 
     /// @param place clicking this on the stage chooses the answer; null for none
-    record Choice(String text, @Nullable Place place, ParsedExpression rightIf) {
+    /// @param output the same for a value in the output of a command
+    record Choice(
+            String text,
+            @Nullable Place place,
+            @Nullable OutputSpot output,
+            ParsedExpression rightIf) {
         private Choice withValues(UnaryOperator<String> change, ExpressionEvaluator facts) {
             return new Choice(
-                    change.apply(text), place == null ? null : place.known(facts), rightIf);
+                    change.apply(text), place == null ? null : place.known(facts), output, rightIf);
         }
     }
 

@@ -22,7 +22,7 @@ public final class OutputReader {
             Pattern.compile("(?<=^|\\t)([A-Z][A-Za-z ]+):[ ]?([^\\t]*)");
 
     private static final Pattern HEADING = Pattern.compile("[#A-Z][A-Z-]*(?: \\(ID\\))?");
-    private static final Pattern HEADINGS = Pattern.compile("GROUP [#A-Z() -]+");
+    static final Pattern HEADINGS = Pattern.compile("GROUP [#A-Z() -]+");
     private static final Pattern CELL = Pattern.compile("\\S+(?: +\\(\\d+\\))?");
     private static final Pattern ONLY_TOPIC = Pattern.compile("(?:Created topic )?" + TOPIC);
     private static final Pattern OFFSET = Pattern.compile(TOPIC + ":(\\d+):(\\d*)");
@@ -81,7 +81,7 @@ public final class OutputReader {
     }
 
     /// The field with a label or heading such as `PartitionCount` or `LOG-END-OFFSET`.
-    private static Optional<Field> field(String label) {
+    public static Optional<Field> field(String label) {
         String letters = label.replace("(ID)", "").replaceAll("[^A-Za-z]", "");
         return Stream.of(Field.values())
                 .filter(field -> field.name().replace("_", "").equalsIgnoreCase(letters))

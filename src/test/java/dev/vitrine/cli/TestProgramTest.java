@@ -44,7 +44,6 @@ final class TestProgramTest {
                     test one-bill --patience 0 -- x      | --patience must be from 1
                     play one-bill --headless             | one-bill is an exercise
                     rehearse one-bill                    | one-bill is an exercise
-                    handout one-bill                     | one-bill is an exercise
                     exercise --starter x                 | say which exercise
                     """)
     void mistakeIsRejectedInOneSentence(String line, String sentence) {

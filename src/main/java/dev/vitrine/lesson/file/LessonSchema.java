@@ -122,7 +122,7 @@ public final class LessonSchema {
                             "click",
                             new Text(),
                             "A partition, topic, client, group or broker, or an offset as in"
-                                    + " orders-0 5. Clicking it in the picture gives this answer."),
+                                    + " orders-0 5, or a value in the output of a command as in Leader of orders-0. Clicking it gives this answer."),
                     required(
                             "rightIf",
                             CONDITION,
@@ -267,7 +267,11 @@ public final class LessonSchema {
                             "notes",
                             new Prose(),
                             "What you want to say or ask when you teach a class. Only the speaker's"
-                                    + " window shows it."));
+                                    + " window shows it."),
+                    field(
+                            "onPaper",
+                            new Prose(),
+                            "What a hand-out without answers has in place of this step's sentence, question and choices, if they tell an earlier answer."));
 
     static final ObjectSchema CHAPTER =
             object(

@@ -218,6 +218,7 @@ public final class LessonWriter {
         json.put("introduces", words(step.guidance().introduces()));
         json.put("repeat", step.guidance().repeat());
         json.put("notes", step.guidance().notes());
+        json.put("onPaper", step.guidance().onPaper());
     }
 
     private static Map<String, String> names(List<Binding> lets) {
@@ -290,7 +291,7 @@ public final class LessonWriter {
 
     private static void write(FieldWriter json, Question.Choice choice) {
         json.put("answer", choice.text());
-        json.put("click", Objects.toString(choice.place(), ""));
+        json.put("click", Objects.toString(choice.place(), Objects.toString(choice.output(), "")));
         json.put("rightIf", choice.rightIf().toString());
     }
 

@@ -1,5 +1,9 @@
 package dev.vitrine.lesson.file;
 
+import org.jspecify.annotations.Nullable;
+import dev.vitrine.tools.OutputValue.Field;
+import dev.vitrine.tools.OutputReader;
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Place;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.ViewDirective.Target;
@@ -24,6 +28,32 @@ record PlaceReader(String source, SymbolTable symbols, ViewDirectiveReader targe
 
     /// An id, or a function.
     private static final Pattern BROKER = Pattern.compile("\\d+|\\w+\\(.*");
+
+    private static final Pattern OUTPUT = Pattern.compile("([#A-Za-z-]+) of (.+)");
+
+    /// The value of a choice in a command's output: `Leader of orders-0`. Null for other places.
+    @Nullable OutputSpot output(Json.Str click) {
+        Matcher parts = OUTPUT.matcher(click.text());
+        if (targets.named(click.text()) != null || !parts.matches()) {
+            return null;
+        }
+        String label = parts.group(1);
+        Field field =
+                OutputReader.field(label)
+                        .orElseThrow(() ->
+                                new Json.Str(click.at(), label)
+                                        .isNot(
+                                                source,
+                                                "a label in the output of Kafka's tools, such as"
+                                                        + " Leader or LAG"));
+        String name = parts.group(2);
+        // A group often has the name of its only consumer.
+        Subject thing =
+                symbols.groups().contains(name) && !symbols.partitions().containsKey(name)
+                        ? new Subject.OfGroup(name)
+                        : targets.thing(new Json.Str(click.at().plus(parts.start(2)), name));
+        return new OutputSpot(label, field, name, thing);
+    }
 
     /// The place of a choice: `kitchen`, `leader(orders-0)` or `orders-0 5`.
     Place place(Json.Str click) {

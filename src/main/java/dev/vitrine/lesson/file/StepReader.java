@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Control;
@@ -99,6 +100,7 @@ final class StepReader {
                         terms(fields, "introduces"),
                         fields.text("repeat"),
                         fields.text("notes"),
+                        fields.text("onPaper"),
                         values,
                         marked.references(),
                         new Trial(controls, tried.references())));
@@ -116,7 +118,7 @@ final class StepReader {
     /// The texts of a step that may contain values.
     private static List<Json.Str> textsOf(SchemaFields step) {
         List<Json.Str> all = new ArrayList<>();
-        Stream.of("narrate", "yourTurn", "explain", "tryThis", "notes")
+        Stream.of("narrate", "yourTurn", "explain", "tryThis", "notes", "onPaper")
                 .filter(step::has)
                 .map(step::string)
                 .forEach(all::add);
@@ -227,9 +229,11 @@ final class StepReader {
     }
 
     private Question.Choice choice(SchemaFields fields) {
+        OutputSpot output = fields.has("click") ? places.output(fields.string("click")) : null;
         return new Question.Choice(
                 fields.text("answer"),
-                fields.has("click") ? places.place(fields.string("click")) : null,
+                fields.has("click") && output == null ? places.place(fields.string("click")) : null,
+                output,
                 condition(fields, "rightIf"));
     }
 }

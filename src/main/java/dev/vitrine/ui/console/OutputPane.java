@@ -2,6 +2,10 @@ package dev.vitrine.ui.console;
 
 import static dev.vitrine.text.Texts.say;
 
+import javafx.scene.shape.Rectangle;
+import javafx.geometry.Bounds;
+import java.util.function.Function;
+import dev.vitrine.ui.console.ValueMarks.Mark;
 import dev.vitrine.tools.OutputLines;
 import dev.vitrine.tools.OutputValue;
 
@@ -40,12 +44,18 @@ final class OutputPane extends ScrollPane {
     /// Older lines are removed. The output of a command fits, with its line and some notes.
     static final int LINES_MAX = OutputLines.LINES_MAX + 100;
 
+    /// A mark is this much wider than its value, on each side.
+    private static final double MARK_GAP = 5;
+
     private final List<Row> rows = new ArrayList<>();
     private final Group selection = new Group();
     private final Group light = new Group();
-    private final VBox column = new VBox(selection, light);
+    private final Group marks = new Group();
+    private final VBox column = new VBox(selection, marks, light);
     private final DoubleProperty wrapWidth = new SimpleDoubleProperty();
     private Consumer<@Nullable OutputValue> onPoint = value -> {};
+    private Function<OutputValue, Mark> markOf = value -> Mark.NONE;
+    private Consumer<OutputValue> onChoose = value -> {};
     private @Nullable Pointed pointed;
     private Place anchor = Place.FIRST;
     private Place caret = Place.FIRST;
@@ -69,6 +79,7 @@ final class OutputPane extends ScrollPane {
         getStyleClass().add("v-terminal");
         column.getStyleClass().add("v-terminal-lines");
         selection.setManaged(false);
+        marks.setManaged(false);
         light.setManaged(false);
         column.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
         setContent(column);
@@ -89,6 +100,11 @@ final class OutputPane extends ScrollPane {
         column.setOnMouseMoved(event -> point(valueAt(event)));
         column.setOnMouseExited(event -> point(null));
         column.setOnMousePressed(this::press);
+        column.setOnMouseClicked(event -> {
+            if (event.getButton() == MouseButton.PRIMARY && event.isStillSincePress()) {
+                choose(valueAt(event));
+            }
+        });
         column.setOnMouseDragged(event -> {
             if (!event.isSecondaryButtonDown()) {
                 select(anchor, placeAt(event));
@@ -118,6 +134,51 @@ final class OutputPane extends ScrollPane {
     /// @param onPoint gets the value that the user points at, and null when that ends
     void setOnPoint(Consumer<@Nullable OutputValue> onPoint) {
         this.onPoint = onPoint;
+    }
+
+    /// Marks values of the lines that are shown.
+    ///
+    /// @param onChoose gets an offered value that the user has clicked
+    void mark(Function<OutputValue, Mark> markOf, Consumer<OutputValue> onChoose) {
+        this.markOf = markOf;
+        this.onChoose = onChoose;
+        for (Row row : rows) {
+            row.text.fontProperty().subscribe((before, now) -> drawMarks());
+        }
+        drawMarks();
+    }
+
+    private void drawMarks() {
+        marks.getChildren().clear();
+        for (Row row : rows) {
+            for (OutputValue value : row.line.values()) {
+                Mark mark = markOf.apply(value);
+                if (mark != Mark.NONE) {
+                    Bounds letters = behind(row, value.from(), value.to(), "").getLayoutBounds();
+                    Rectangle plate =
+                            new Rectangle(
+                                    Math.round(letters.getMinX()) - MARK_GAP,
+                                    Math.round(letters.getMinY()) + 1,
+                                    Math.round(letters.getWidth()) + 2 * MARK_GAP,
+                                    Math.round(letters.getHeight()) - 2);
+                    String style = "v-terminal-" + mark.name().toLowerCase(Locale.ROOT);
+                    plate.getStyleClass().addAll("v-terminal-mark", style);
+                    plate.layoutXProperty().bind(row.text.layoutXProperty());
+                    plate.layoutYProperty().bind(row.text.layoutYProperty());
+                    marks.getChildren().add(plate);
+                }
+            }
+        }
+    }
+
+    private boolean isOffered(@Nullable Pointed at) {
+        return at != null && markOf.apply(at.value) == Mark.OFFERED;
+    }
+
+    private void choose(@Nullable Pointed at) {
+        if (at != null && isOffered(at)) {
+            onChoose.accept(at.value);
+        }
     }
 
     /// Shows other lines, from their beginning.
@@ -180,6 +241,11 @@ final class OutputPane extends ScrollPane {
                 .ifPresent(top -> setVvalue(Math.min(1, top / hidden)));
     }
 
+    /// @param size of the letters, in pixels
+    void setLetterSize(int size) {
+        column.setStyle("-fx-font-size: " + size + "px;");
+    }
+
     /// All lines.
     String text() {
         return rows.stream().map(row -> row.line.text()).collect(Collectors.joining("\n"));
@@ -218,7 +284,7 @@ final class OutputPane extends ScrollPane {
         }
         pointed = next;
         light.getChildren().clear();
-        column.setCursor(next == null ? Cursor.TEXT : Cursor.DEFAULT);
+        column.setCursor(isOffered(next) ? Cursor.HAND : next == null ? Cursor.TEXT : Cursor.DEFAULT);
         setAccessibleText(next == null ? null : ValueMeaning.sentence(next.value));
         if (next != null) {
             light.getChildren()
@@ -334,6 +400,8 @@ final class OutputPane extends ScrollPane {
             select(Place.FIRST, endOf(rows.size() - 1));
         } else if (code == KeyCode.LEFT || code == KeyCode.RIGHT) {
             pointAtNext(code == KeyCode.LEFT ? -1 : 1);
+        } else if (code == KeyCode.ENTER && isOffered(pointed)) {
+            choose(pointed);
         } else {
             return;
         }

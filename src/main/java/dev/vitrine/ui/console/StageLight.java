@@ -33,6 +33,7 @@ public final class StageLight {
     private final DrawingView stage;
     private final StackPane over;
     private final Label sentence = new Label();
+    private List<OutputValue> ringed = List.of();
 
     /// @param over covers the stage; the sentence appears at its lower edge
     public StageLight(DrawingView stage, StackPane over) {
@@ -49,19 +50,33 @@ public final class StageLight {
 
     /// @param value null for none
     public void show(@Nullable OutputValue value) {
+        show(value == null ? List.of() : List.of(value), value);
+    }
+
+    /// @param values get rings
+    /// @param explained gets the sentence; null for none
+    public void show(List<OutputValue> values, @Nullable OutputValue explained) {
         over.getChildren().remove(sentence);
-        if (value == null) {
-            stage.setOverlay(UnaryOperator.identity());
-        } else {
-            sentence.setText(ValueMeaning.sentence(value));
+        if (explained != null) {
+            sentence.setText(ValueMeaning.sentence(explained));
             over.getChildren().add(sentence);
-            stage.setOverlay(drawing -> withRings(drawing, value));
+        }
+        if (!values.equals(ringed)) {
+            ringed = values;
+            stage.setOverlay(
+                    values.isEmpty()
+                            ? UnaryOperator.identity()
+                            : drawing -> withRings(drawing, values));
         }
     }
 
-    private static Drawing withRings(Drawing drawing, OutputValue value) {
+    private static Drawing withRings(Drawing drawing, List<OutputValue> values) {
         List<Shape> shapes = new ArrayList<>(drawing.shapes());
-        for (DrawnElement element : lit(value, drawing.elements())) {
+        for (DrawnElement element :
+                values.stream()
+                        .flatMap(value -> lit(value, drawing.elements()).stream())
+                        .distinct()
+                        .toList()) {
             Box ring = element.bounds().inset(-RING_GAP);
             Tint tint = Tint.of(Ink.ACCENT);
             shapes.add(

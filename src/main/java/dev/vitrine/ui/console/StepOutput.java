@@ -2,38 +2,74 @@ package dev.vitrine.ui.console;
 
 import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.tools.OutputReader;
-import dev.vitrine.tools.OutputValue;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.ShownQuestion;
 
 import javafx.scene.Node;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /// The commands of a lesson's step with their output, for the strip below the stage.
 public final class StepOutput {
     /// About seven lines. The stage needs the rest of the window.
-    private static final double HEIGHT_MAX = 160;
+    private static final double HEIGHT_MAX = 190;
+
+    /// The sizes of its letters. A line that is too long for the smallest ones scrolls.
+    private static final int LETTER_MIN = 15;
+
+    private static final int LETTER_MAX = 18;
+
+    /// The width of a letter, as a share of its size.
+    private static final double LETTER_WIDTH = 0.6;
+
+    /// The border and the padding on both sides.
+    private static final double SIDES = 40;
 
     private StepOutput() {}
 
-    /// @param onPoint gets the value that the student points at, and null when that ends
-    public static Node of(List<CommandOutput> outputs, Consumer<@Nullable OutputValue> onPoint) {
+    /// @param width the room for the largest letters that fit; 0 for the letters of the console
+    /// @param choose gets the answer whose value the student has clicked
+    public static Node of(LessonModel model, double width, LongConsumer choose) {
+        List<ConsoleLine> lines = lines(model.references().outputsProperty().get());
+        ShownQuestion asked = model.questionProperty().get();
+        OutputPane pane = new OutputPane();
+        pane.setId("step-output");
+        pane.setPrefViewportWidth(1);
+        pane.setMaxHeight(HEIGHT_MAX);
+        pane.setOnPoint(model.references().pointedProperty()::set);
+        if (width > 0) {
+            pane.setLetterSize(letterSize(lines, width));
+        }
+        pane.show(lines);
+        pane.mark(
+                ValueMarks.of(model)::on,
+                value -> {
+                    if (asked != null) {
+                        asked.answerBy(value).ifPresent(choose);
+                    }
+                });
+        return pane;
+    }
+
+    static List<ConsoleLine> lines(List<CommandOutput> outputs) {
         List<ConsoleLine> lines = new ArrayList<>();
         for (CommandOutput output : outputs) {
             lines.add(ConsoleLine.typed("$ " + output.line()));
             output.input().forEach(line -> lines.add(ConsoleLine.typed(">" + line)));
             OutputReader reader = new OutputReader(output.command());
-            lines.addAll(ConsoleLine.output(reader, output.dropped(), output.lines()));
+            lines.addAll(ConsoleLine.output(reader, output.dropped(), output.compact().lines()));
         }
-        OutputPane pane = new OutputPane();
-        pane.setId("step-output");
-        pane.setPrefViewportWidth(1);
-        pane.setMaxHeight(HEIGHT_MAX);
-        pane.setOnPoint(onPoint);
-        pane.show(lines);
-        return pane;
+        return lines;
+    }
+
+    static int letterSize(List<ConsoleLine> lines, double width) {
+        int longest =
+                lines.stream()
+                        .filter(line -> line.kind() == ConsoleLine.Kind.OUTPUT)
+                        .mapToInt(line -> line.text().length())
+                        .reduce(1, Math::max);
+        return Math.clamp((int) ((width - SIDES) / longest / LETTER_WIDTH), LETTER_MIN, LETTER_MAX);
     }
 }

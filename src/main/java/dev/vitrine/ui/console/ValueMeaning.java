@@ -2,6 +2,8 @@ package dev.vitrine.ui.console;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.tools.OutputValue;
@@ -168,6 +170,23 @@ final class ValueMeaning {
 
     private static List<Subject> brokers(OutputValue at) {
         return at.numbers(Field.BROKER).stream().<Subject>map(Subject.OfNode::new).toList();
+    }
+
+    /// Whether a phrase refers to the sign on the stage that shows this value.
+    static boolean isNamed(OutputValue at, Reference reference) {
+        Sign sign =
+                switch (at.field()) {
+                    case LEADER -> Sign.LEADER;
+                    case REPLICAS -> Sign.REPLICA_LIST;
+                    case ISR -> Sign.ISR;
+                    case CONSUMER_ID -> at.value().isEmpty() ? Sign.NOBODY_READS : null;
+                    default -> sign(at);
+                };
+        return sign != null
+                && sign == reference.sign()
+                && reference.subjects().stream()
+                        .allMatch(thing ->
+                                thing instanceof Subject.OfNode || OutputSpot.isAbout(at, thing));
     }
 
     /// The sign of the value at its things; null if it stands for the things themselves.

@@ -251,8 +251,7 @@ public final class LessonPlay implements Audience {
         show(() -> {
             List<CommandOutput> before = lessonModel.references().outputsProperty().get();
             lessonModel.enterStep("", shown);
-            if (asks && step.actions().isEmpty()) {
-                // The question may be about the output of the step before.
+            if (step.keepsOutput()) {
                 before.forEach(lessonModel.references()::add);
             }
             Diagnosis diagnosis = lesson.diagnosis();

@@ -153,7 +153,7 @@ public final class LessonTranscript implements Audience {
     public void onOutput(CommandOutput output) {
         commands.add("$ " + output.command().text());
         output.input().forEach(line -> commands.add(">" + line));
-        commands.addAll(output.lines());
+        commands.addAll(output.repeatable().lines());
     }
 
     @Override
@@ -175,6 +175,8 @@ public final class LessonTranscript implements Audience {
                         String.join("\n", commands),
                         explanation,
                         after,
-                        step.variation()));
+                        step.variation(),
+ step.guidance().onPaper(),
+ step.keepsOutput()));
     }
 }

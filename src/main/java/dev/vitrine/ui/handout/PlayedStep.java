@@ -13,6 +13,8 @@ import java.util.List;
 /// @param commands the lines of the step's commands and their output
 /// @param after the stage at the end of the step; null for no picture
 /// @param variation what the student can try
+/// @param onPaper what replaces the step in a hand-out without answers
+/// @param keepsOutput whether its question may be about the output of the step before
 record PlayedStep(
         int chapter,
         String narration,
@@ -22,7 +24,9 @@ record PlayedStep(
         String commands,
         String explanation,
         @Nullable Figure after,
-        String variation) {
+        String variation,
+        String onPaper,
+        boolean keepsOutput) {
     /// @param text empty if the step asks nothing
     /// @param choices empty if the answer is a number or a broker
     /// @param right the answer; a choice with its letter

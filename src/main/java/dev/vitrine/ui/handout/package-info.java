@@ -1,3 +1,4 @@
-/// A lesson as one HTML page for paper and phones: [LessonTranscript] follows a run, [HandoutPage]
-/// writes the page.
+/// A lesson as one HTML page for paper and phones. [LessonTranscript] follows a run; [HandoutPage]
+/// writes it with the answers, and [QuestionPage] without. [TaskPage] writes an exercise, or a
+/// challenge from a [ChallengeTranscript]. `Sheet` has what all pages share.
 package dev.vitrine.ui.handout;

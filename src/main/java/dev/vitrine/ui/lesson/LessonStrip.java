@@ -3,9 +3,9 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import javafx.geometry.Insets;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.player.Turn;
-import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.ui.console.StepOutput;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
@@ -102,6 +102,7 @@ final class LessonStrip extends Strip {
                         model.missingProperty(),
                         model.causeProperty(),
                         model.references().outputsProperty(),
+                        model.references().allProperty(),
                         model.welcomeProperty())) {
             each.addListener(changed -> arrange());
         }
@@ -121,7 +122,17 @@ final class LessonStrip extends Strip {
         last.getStyleClass().add(LessonStyles.BESIDE_REVIEW);
         HBox.setHgrow(last, Priority.ALWAYS);
         VBox.setVgrow(text, Priority.ALWAYS);
-        return new VBox(BOTTOM_GAP, text, bottom);
+        VBox column = new VBox(BOTTOM_GAP, text, bottom);
+        for (Observable each :
+                List.of(
+                        model.references().outputsProperty(),
+                        main.widthProperty(),
+                        main.heightProperty(),
+                        last.getChildren())) {
+            each.subscribe(() -> makeRoomForOutput(column, bottom));
+        }
+        widthProperty().subscribe((before, now) -> arrange());
+        return column;
     }
 
     private @Nullable Long typed() {
@@ -152,6 +163,8 @@ final class LessonStrip extends Strip {
         now.add(model.causeProperty().get());
         now.add(asked);
         now.add(model.references().outputsProperty().get());
+        now.add(outputWidth());
+        now.add(hasOutput() ? model.shownReferences() : null);
         now.add(turn == null ? null : turn.text());
         now.add(asked == null || asked.choices().isEmpty() ? null : model.selectedProperty().get());
         if (now.equals(shown)) {
@@ -235,10 +248,29 @@ final class LessonStrip extends Strip {
     }
 
     private void addOutput(List<Node> parts) {
-        List<CommandOutput> outputs = model.references().outputsProperty().get();
-        if (!outputs.isEmpty()) {
-            parts.add(StepOutput.of(outputs, model.references().pointedProperty()::set));
+        if (hasOutput()) {
+            parts.add(StepOutput.of(model, outputWidth(), this::choose));
         }
+    }
+
+    private boolean hasOutput() {
+        return !model.references().outputsProperty().get().isEmpty();
+    }
+
+    /// 0 if the letters of the output do not follow the room.
+    private double outputWidth() {
+        return isNarrow || !hasOutput()
+                ? 0
+                : Math.max(1, getWidth() - getInsets().getLeft() - getInsets().getRight());
+    }
+
+    /// An output needs the whole width. Then only the bottom line leaves room for the button.
+    private void makeRoomForOutput(VBox column, HBox bottom) {
+        boolean isWide = hasOutput();
+        setColumnSpan(column, isWide ? 2 : 1);
+        bottom.setPadding(new Insets(0, isWide ? main.getWidth() + getHgap() : 0, 0, 0));
+        bottom.setMinHeight(
+                isWide && last.getChildren().isEmpty() ? main.getHeight() : USE_COMPUTED_SIZE);
     }
 
     /// What follows the texts: how to do the turn, the answers, or what the lesson waits for.

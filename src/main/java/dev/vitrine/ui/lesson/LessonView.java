@@ -208,14 +208,7 @@ public final class LessonView extends BorderPane {
         inPlaceOfStage.setMinSize(0, 0);
         inPlaceOfStage.setVisible(false);
         middle.getChildren().add(inPlaceOfStage);
-        StageLight light = new StageLight(stage, middle);
-        model.references()
-                .pointedProperty()
-                .subscribe(value -> {
-                    light.show(value);
-                    // Both sentences have the same place.
-                    cause.setOpacity(value == null ? 1 : 0);
-                });
+        OutputRings.install(model, new StageLight(stage, middle), cause);
         StackPane.setAlignment(checks, Pos.TOP_RIGHT);
         StackPane.setMargin(checks, new Insets(14));
         middle.getStyleClass().add("v-stage");

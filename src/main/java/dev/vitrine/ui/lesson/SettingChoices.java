@@ -1,17 +1,15 @@
 package dev.vitrine.ui.lesson;
 
-import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.model.SettingText;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
-import dev.vitrine.lesson.ChangeableSetting.Owner;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Styles;
-import dev.vitrine.workload.ConsumerPlan.Commit;
 
 import javafx.beans.Observable;
 import javafx.css.PseudoClass;
@@ -113,7 +111,7 @@ final class SettingChoices extends VBox {
     }
 
     private VBox card(ChangeableSetting first) {
-        Label title = new Label(say(phrase(first.owner()), first.name()));
+        Label title = new Label(SettingText.owner(first));
         title.getStyleClass().add(Styles.STRONG);
         Label may = PanelParts.text(say("You may change:"), Styles.MUTED);
         invitations.add(may);
@@ -122,26 +120,15 @@ final class SettingChoices extends VBox {
         return card;
     }
 
-    private static String phrase(Owner owner) {
-        return switch (owner) {
-            case PRODUCER -> english("Producer %s");
-            case CONSUMER -> english("Consumer %s");
-            case TOPIC -> english("Topic %s");
-            case PARTITION -> english("Partition %s");
-            case GROUP -> english("Group %s");
-            case BROKERS -> english("all brokers");
-        };
-    }
-
     private VBox row(ChangeableSetting setting) {
-        Label name = new Label(name(setting));
+        Label name = new Label(SettingText.name(setting));
         ComboBox<String> choice = new ComboBox<>();
         choice.setId("change-" + setting.key().replaceAll("[^A-Za-z0-9]+", "-"));
         choice.setConverter(
                 new StringConverter<>() {
                     @Override
                     public String toString(String shown) {
-                        return shown == null ? "" : text(setting, shown);
+                        return shown == null ? "" : SettingText.value(setting, shown);
                     }
 
                     @Override
@@ -162,30 +149,5 @@ final class SettingChoices extends VBox {
         name.setMinHeight(Region.USE_PREF_SIZE);
         choices.put(setting, choice);
         return new VBox(3, name, choice);
-    }
-
-    private String name(ChangeableSetting setting) {
-        return switch (setting.setting()) {
-            case ChangeableSetting.KEYS -> say("keys");
-            case ChangeableSetting.COMMIT -> say("commits");
-            case ChangeableSetting.PARTITIONS -> say("number of partitions");
-            case ChangeableSetting.CONSUMERS -> say("number of consumers");
-            case ChangeableSetting.REPLICAS -> say("brokers with a copy");
-            default -> setting.setting();
-        };
-    }
-
-    /// A value as students read it: of a class only its name.
-    private String text(ChangeableSetting setting, String value) {
-        if (value.equals(ChangeableSetting.DEFAULT)) {
-            return say(setting.setting().equals(ChangeableSetting.KEYS) ? "no keys" : "default");
-        }
-        if (value.equals(Commit.BEFORE_PROCESSING.text())) {
-            return say("before processing");
-        }
-        if (value.equals(Commit.AFTER_PROCESSING.text())) {
-            return say("after processing");
-        }
-        return value.replaceFirst("^([a-z]\\w*\\.)+(?=[A-Z])", "");
     }
 }

@@ -2,6 +2,8 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.tools.OutputValue;
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Spot;
@@ -36,9 +38,10 @@ public record ShownQuestion(
     /// @param value index of the choice, or a broker's id
     /// @param thing an item of the stage that chooses this when clicked; null for none
     /// @param offset in the partition that is the thing, or [Spot#WHOLE]
-    public record Choice(String text, long value, @Nullable Subject thing, long offset) {
+    /// @param output a value in the output of a command that chooses this; null for none
+    public record Choice(String text, long value, @Nullable Subject thing, long offset, @Nullable OutputSpot output) {
         public Choice(String text, long value, @Nullable Subject thing) {
-            this(text, value, thing, Spot.WHOLE);
+            this(text, value, thing, Spot.WHOLE, null);
         }
 
         /// Whether a click on this item, or on a part of it, chooses this. A replica does not
@@ -94,8 +97,8 @@ public record ShownQuestion(
     private static Choice choice(Question.Choice offered, int index) {
         Spot spot = offered.place() == null ? null : offered.place().spot();
         return spot == null
-                ? new Choice(offered.text(), index, null)
-                : new Choice(offered.text(), index, spot.thing(), spot.offset());
+                ? new Choice(offered.text(), index, null, Spot.WHOLE, offered.output())
+                : new Choice(offered.text(), index, spot.thing(), spot.offset(), null);
     }
 
     /// The places on the stage that the student can click, by the answer that they give.
@@ -152,6 +155,19 @@ public record ShownQuestion(
                 .filter(choice -> choice.isChosenBy(clicked))
                 .mapToLong(Choice::value)
                 .findFirst();
+    }
+
+    /// The answer that a click on a value in the output of a command gives; empty for none.
+    public OptionalLong answerBy(OutputValue clicked) {
+        return choices.stream()
+                .filter(choice -> choice.output != null && choice.output.is(clicked))
+                .mapToLong(Choice::value)
+                .findFirst();
+    }
+
+    /// Whether the student is to find the answer in the output of a command now.
+    public boolean waitsForOutput() {
+        return waits() && choices.stream().anyMatch(choice -> choice.output != null);
     }
 
     /// The answer that a click on one of the [#spots] gives, from 0; empty if none waits for it.

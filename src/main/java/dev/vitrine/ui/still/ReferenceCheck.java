@@ -1,5 +1,7 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.tools.OutputValue;
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -87,6 +89,20 @@ public final class ReferenceCheck extends StillLesson {
                                                     problem)));
         }
         ShownQuestion asked = window.model().questionProperty().get();
+        if (asked != null && asked.waits()) {
+            List<OutputValue> values =
+                    window.model().references().outputsProperty().get().stream()
+                            .flatMap(output -> output.values().stream())
+                            .toList();
+            for (ShownQuestion.Choice choice : asked.choices()) {
+                OutputSpot spot = choice.output();
+                if (spot != null && values.stream().noneMatch(spot::is)) {
+                    problems.add(
+                            "Step %s lets the student click %s, but %s no output has this value."
+                                    .formatted(name, spot, where));
+                }
+            }
+        }
         // A class votes, and does not click.
         if (asked != null && asked.waits() && asked.votes() == null) {
             asked.spots().values().stream()

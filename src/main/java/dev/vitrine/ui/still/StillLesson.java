@@ -216,7 +216,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     @Override
     public void onOutput(CommandOutput output) {
         super.onOutput(output);
-        play.onOutput(output.withoutAddress());
+        play.onOutput(output.repeatable());
     }
 
     @Override

@@ -59,6 +59,17 @@ final class PlaceReaderTest {
     }
 
     @Test
+    void choiceNamesAValueInAnOutput() {
+        Lesson lesson = read(choices("LOG-END-OFFSET of orders-0"));
+
+        assertThat(((Question.OfChoice) question(lesson)).choices().getFirst().output())
+                .hasToString("LOG-END-OFFSET of orders-0");
+        assertThat(LessonReader.read("l.json", LessonWriter.write(lesson))).isEqualTo(lesson);
+        assertThatThrownBy(() -> read(choices("Leeder of orders-0")))
+                .hasMessageContaining("such as Leader or LAG");
+    }
+
+    @Test
     void numberOffersOffsets() {
         Lesson lesson = read("\"number\": \"logEnd(orders-0)\", \"click\": \"orders-0 3..4\"");
 

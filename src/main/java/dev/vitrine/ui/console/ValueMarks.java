@@ -1,0 +1,63 @@
+package dev.vitrine.ui.console;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.tools.CommandOutput;
+import dev.vitrine.tools.OutputValue;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.ShownQuestion;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.OptionalLong;
+
+/// Which values in the output of a step stand out: the answers to its question, and the values that
+/// its text refers to.
+///
+/// @param references those of the text that the student reads
+/// @param asked null for no question
+/// @param selected the answer that the student has selected and not given yet
+public record ValueMarks(
+        List<Reference> references, @Nullable ShownQuestion asked, @Nullable Long selected) {
+    enum Mark {
+        NONE,
+        /// A click on it gives an answer.
+        OFFERED,
+        /// The student has chosen it, or the text refers to it.
+        LIT,
+        RIGHT,
+        WRONG
+    }
+
+    public static ValueMarks of(LessonModel model) {
+        return new ValueMarks(
+                model.shownReferences(),
+                model.questionProperty().get(),
+                model.selectedProperty().get());
+    }
+
+    Mark on(OutputValue value) {
+        OptionalLong answer = asked == null ? OptionalLong.empty() : asked.answerBy(value);
+        if (asked != null && answer.isPresent()) {
+            Long its = answer.getAsLong();
+            if (asked.waits()) {
+                return its.equals(selected) ? Mark.LIT : Mark.OFFERED;
+            } else if (its.equals(asked.right())) {
+                return Mark.RIGHT;
+            } else if (its.equals(asked.given())) {
+                return asked.right() == null ? Mark.LIT : Mark.WRONG;
+            }
+        }
+        return references.stream().anyMatch(each -> ValueMeaning.isNamed(value, each))
+                ? Mark.LIT
+                : Mark.NONE;
+    }
+
+    /// The values whose things have a ring on the stage.
+    public List<OutputValue> lit(List<CommandOutput> outputs) {
+        return outputs.stream()
+                .flatMap(output -> output.values().stream())
+                .filter(value -> on(value) == Mark.LIT || on(value) == Mark.RIGHT)
+                .toList();
+    }
+}

@@ -1,0 +1,71 @@
+package dev.vitrine.ui.handout;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.challenge.ChallengeSettings;
+import dev.vitrine.player.Audience;
+import dev.vitrine.projection.snapshot.Snapshot;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// Writes down the cluster of a challenge as the student gets it, and after the test of the file's
+/// solution.
+public final class ChallengeTranscript implements Audience {
+    private final LessonTranscript.Stage stage;
+    private final Supplier<Snapshot> cluster;
+    private Map<String, String> values = Map.of();
+    private @Nullable Figure before;
+    private @Nullable Figure solved;
+
+    /// @param cluster gives the present state
+    public ChallengeTranscript(LessonTranscript.Stage stage, Supplier<Snapshot> cluster) {
+        this.stage = stage;
+        this.cluster = cluster;
+    }
+
+    /// The values at the start, by [dev.vitrine.lesson.ChangeableSetting#key].
+    Map<String, String> values() {
+        return values;
+    }
+
+    @Nullable Figure before() {
+        return before;
+    }
+
+    /// Null if the test has failed.
+    @Nullable Figure solved() {
+        return solved;
+    }
+
+    @Override
+    public Map<String, String> awaitChanges(Challenge challenge, ChallengeSettings settings) {
+        values = settings.values(cluster.get());
+        before = stage.draw(say("The cluster before your changes"));
+        return challenge.solution();
+    }
+
+    @Override
+    public void onStep(String number, Step step) {
+        stage.begin(number, step);
+    }
+
+    @Override
+    public void onReferences(List<Reference> references) {
+        stage.refer(references);
+    }
+
+    @Override
+    public void onEnd(Outcome outcome) {
+        if (outcome.passed()) {
+            solved = stage.draw(say("The cluster after the test"));
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package dev.vitrine.ui.handout;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.ui.draw.Box;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+
+/// What all hand-outs share: one HTML file without scripts, its header and its pictures. The file
+/// contains only the pictures that it shows.
+final class Sheet {
+    private static final String STYLE = "handout.css";
+
+    private final Html html = new Html();
+    private final List<Figure> figures = new ArrayList<>();
+
+    /// @param language a tag such as `de` or `pt-BR`
+    Sheet(String title, String language) {
+        html.open("html", "lang", language)
+                .open("head")
+                .open("meta", "charset", "utf-8")
+                .open("meta", "name", "viewport", "content", "width=device-width,initial-scale=1")
+                .text("title", title)
+                .open("style")
+                .insert(style())
+                .close("style")
+                .close("head")
+                .open("body")
+                .open("header")
+                .text("h1", title);
+    }
+
+    private static String style() {
+        try (InputStream in = Sheet.class.getResourceAsStream(STYLE)) {
+            if (in == null) {
+                throw new IllegalStateException("the jar lacks " + STYLE);
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Html html() {
+        return html;
+    }
+
+    /// Ends the header with these paragraphs.
+    ///
+    /// @param hasName whether the student writes a name on the paper
+    void begin(boolean hasName, String... paragraphs) {
+        for (String each : paragraphs) {
+            html.text("p", each);
+        }
+        html.text("p", hasName ? say("Name") + ":" : "", "class", "line name");
+        html.close("header").open("main");
+    }
+
+    /// Lines to write on. Only the paper has them.
+    void lines(int count) {
+        for (int line = 0; line < count; line++) {
+            html.open("div", "class", "line").close("div");
+        }
+    }
+
+    void figure(@Nullable Figure figure) {
+        if (figure != null) {
+            html.open("figure");
+            picture(figure);
+            html.text("figcaption", figure.caption()).close("figure");
+        }
+    }
+
+    /// On a phone the picture is large enough to read, and can be moved sideways. A tap sets the
+    /// checkbox, which shows it whole without a script.
+    void picture(@Nullable Figure figure) {
+        if (figure != null) {
+            if (!figures.contains(figure)) {
+                figures.add(figure);
+            }
+            html.open("label", "class", "picture")
+                    .open("input", "type", "checkbox")
+                    .open(
+                            "svg",
+                            "viewBox",
+                            viewBox(figure.shown()),
+                            "style",
+                            "--width: " + Math.round(figure.shown().width()) + "px",
+                            "role",
+                            "img",
+                            "aria-label",
+                            figure.caption())
+                    .open("use", "href", "#" + id(figure))
+                    .close("use")
+                    .close("svg")
+                    .close("label");
+        }
+    }
+
+    private String id(Figure figure) {
+        return "picture-" + (figures.indexOf(figure) + 1);
+    }
+
+    private static String viewBox(Box box) {
+        return DoubleStream.of(box.x(), box.y(), box.width(), box.height())
+                .mapToObj(number -> Long.toString(Math.round(number)))
+                .collect(Collectors.joining(" "));
+    }
+
+    /// The whole file. It defines each picture once, because answers are in the page twice.
+    String end() {
+        html.close("main").open("svg", "class", "shapes", "aria-hidden", "true").open("defs");
+        for (Figure figure : figures) {
+            html.open("g", "id", id(figure)).insert(figure.svg()).close("g");
+        }
+        return html.close("defs").close("svg").close("body").close("html").toString();
+    }
+}

@@ -1,0 +1,162 @@
+package dev.vitrine.ui.handout;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Exercise;
+import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.ui.model.SettingText;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// Writes a challenge or an exercise as one HTML file: the task, and what its tests check. On the
+/// screen the hints and the solution are folded away, and on paper they are on the last page. A
+/// page without answers has neither, because the last hint is most of the solution.
+public final class TaskPage {
+    /// For the student's reasons.
+    private static final int LINES = 3;
+
+    private final Lesson lesson;
+    private final boolean hasAnswers;
+    private final Sheet sheet;
+    private final Html html;
+
+    /// @param language a tag such as `de` or `pt-BR`
+    public TaskPage(Lesson lesson, String language, boolean hasAnswers) {
+        this.lesson = lesson;
+        this.hasAnswers = hasAnswers;
+        this.sheet = new Sheet(lesson.title(), language);
+        this.html = sheet.html();
+    }
+
+    /// @param transcript of a run that was played to its end
+    public String ofChallenge(ChallengeTranscript transcript) {
+        return ofChallenge(transcript.values(), transcript.before(), transcript.solved());
+    }
+
+    /// @param values those at the start, by [ChangeableSetting#key]
+    String ofChallenge(
+            Map<String, String> values, @Nullable Figure before, @Nullable Figure solved) {
+        Challenge challenge = Objects.requireNonNull(lesson.challenge());
+        sheet.begin(!hasAnswers, lesson.summary(), hasAnswers ? lesson.watchFor() : "");
+        sheet.figure(before);
+        html.text("h2", say("The test")).text("p", lesson.chapters().getFirst().title());
+        list("ul", lesson.facts().stream().map(Expectation::text).distinct().toList());
+        html.open("div", "class", "question").text("h3", say("You may change:"));
+        settings(challenge.mayChange(), values);
+        html.text("p", say("What do you change, and why?"));
+        sheet.lines(LINES);
+        html.close("div");
+        List<String> solution =
+                challenge.mayChange().stream()
+                        .filter(each -> challenge.solution().containsKey(each.key()))
+                        .map(each -> change(each, challenge.solution()))
+                        .toList();
+        return end(challenge.hints(), solution, challenge.success(), solved);
+    }
+
+    private void settings(List<ChangeableSetting> settings, Map<String, String> values) {
+        html.open("table").open("tr");
+        Stream.of(say("Setting"), say("Now"), say("Choose from"))
+                .forEach(heading -> html.text("th", heading));
+        html.close("tr");
+        for (ChangeableSetting each : settings) {
+            html.open("tr")
+                    .text("td", name(each))
+                    .open("td")
+                    .text("span", SettingText.value(each, values.getOrDefault(each.key(), "")))
+                    .close("td")
+                    .open("td");
+            each.values()
+                    .forEach(value -> html.text("span", SettingText.value(each, value), "class", "value"));
+            html.close("td").close("tr");
+        }
+        html.close("table");
+    }
+
+    private static String name(ChangeableSetting setting) {
+        return SettingText.owner(setting) + ": " + SettingText.name(setting);
+    }
+
+    private static String change(ChangeableSetting setting, Map<String, String> solution) {
+        return name(setting)
+                + " → "
+                + SettingText.value(setting, solution.getOrDefault(setting.key(), ""));
+    }
+
+    /// @param commands those that write the starter files and test the student's program
+    public String ofExercise(List<String> commands) {
+        Exercise exercise = Objects.requireNonNull(lesson.exercise());
+        sheet.begin(false, lesson.summary());
+        html.open("div", "class", "question").text("h3", say("Task"));
+        exercise.task().forEach(paragraph -> html.text("p", paragraph));
+        html.close("div")
+                .text("h2", say("How to test your program"))
+                .text("pre", String.join("\n", commands))
+                .text("h2", say("The tests"));
+        int number = 0;
+        for (Lesson.Chapter test : lesson.chapters()) {
+            html.open("div", "class", "step")
+                    .text("h3", say("Test %s: %s", ++number, test.title()));
+            list(
+                    "ul",
+                    test.steps().stream()
+                            .flatMap(step -> step.expectations().stream())
+                            .map(Expectation::text)
+                            .distinct()
+                            .toList());
+            html.close("div");
+        }
+        List<String> solution =
+                exercise.success().isEmpty() ? List.of() : List.of(exercise.success());
+        return end(exercise.hints(), solution, "", null);
+    }
+
+    private String end(
+            List<String> hints, List<String> solution, String why, @Nullable Figure solved) {
+        if (!hasAnswers || (hints.isEmpty() && solution.isEmpty())) {
+            return sheet.end();
+        }
+        for (int at = 0; at < hints.size(); at++) {
+            html.open("details", "class", "hint")
+                    .text("summary", say("Hint %d of %d", at + 1, hints.size()))
+                    .text("p", hints.get(at))
+                    .close("details");
+        }
+        if (!solution.isEmpty()) {
+            html.open("details").text("summary", say("The solution"));
+            solution(solution, why, solved);
+            html.close("details");
+        }
+        html.open("section", "class", "answers");
+        if (!hints.isEmpty()) {
+            html.text("h2", say("Hints"));
+            list("ol", hints);
+        }
+        if (!solution.isEmpty()) {
+            html.text("h2", say("The solution"));
+            solution(solution, why, solved);
+        }
+        html.close("section");
+        return sheet.end();
+    }
+
+    private void solution(List<String> solution, String why, @Nullable Figure solved) {
+        solution.forEach(each -> html.text("p", each, "class", "right"));
+        html.text("p", why);
+        sheet.figure(solved);
+    }
+
+    private void list(String element, List<String> items) {
+        html.open(element);
+        items.forEach(item -> html.text("li", item));
+        html.close(element);
+    }
+}

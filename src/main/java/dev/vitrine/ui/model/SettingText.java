@@ -1,0 +1,54 @@
+package dev.vitrine.ui.model;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.ChangeableSetting.Owner;
+import dev.vitrine.workload.ConsumerPlan.Commit;
+
+/// The words for what a student may change in a challenge.
+public final class SettingText {
+    private SettingText() {}
+
+    /// `Producer shop`
+    public static String owner(ChangeableSetting setting) {
+        return say(phrase(setting.owner()), setting.name());
+    }
+
+    private static String phrase(Owner owner) {
+        return switch (owner) {
+            case PRODUCER -> english("Producer %s");
+            case CONSUMER -> english("Consumer %s");
+            case TOPIC -> english("Topic %s");
+            case PARTITION -> english("Partition %s");
+            case GROUP -> english("Group %s");
+            case BROKERS -> english("all brokers");
+        };
+    }
+
+    public static String name(ChangeableSetting setting) {
+        return switch (setting.setting()) {
+            case ChangeableSetting.KEYS -> say("keys");
+            case ChangeableSetting.COMMIT -> say("commits");
+            case ChangeableSetting.PARTITIONS -> say("number of partitions");
+            case ChangeableSetting.CONSUMERS -> say("number of consumers");
+            case ChangeableSetting.REPLICAS -> say("brokers with a copy");
+            default -> setting.setting();
+        };
+    }
+
+    /// A value as students read it: of a class only its name.
+    public static String value(ChangeableSetting setting, String value) {
+        if (value.equals(ChangeableSetting.DEFAULT)) {
+            return say(setting.setting().equals(ChangeableSetting.KEYS) ? "no keys" : "default");
+        }
+        if (value.equals(Commit.BEFORE_PROCESSING.text())) {
+            return say("before processing");
+        }
+        if (value.equals(Commit.AFTER_PROCESSING.text())) {
+            return say("after processing");
+        }
+        return value.replaceFirst("^([a-z]\\w*\\.)+(?=[A-Z])", "");
+    }
+}
