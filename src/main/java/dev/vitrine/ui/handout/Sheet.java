@@ -61,7 +61,7 @@ final class Sheet {
         for (String each : paragraphs) {
             html.text("p", each);
         }
-        html.text("p", hasName ? say("Name") + ":" : "", "class", "line name");
+        html.text("p", hasName ? say("Name") + ":" : "", "class", "name");
         html.close("header").open("main");
     }
 
