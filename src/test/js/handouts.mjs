@@ -42,8 +42,9 @@ function json (name) {
   return JSON.parse(readFileSync(join(root, 'scenarios', `${name}.json`), 'utf8'))
 }
 
+// A diagnosis has no hand-out.
 function lessonsOfTheCourse () {
-  return json('course').parts.flatMap(part => part.lessons)
+  return json('course').parts.flatMap(part => part.lessons).filter(id => !json(id).diagnosis)
 }
 
 async function write (lesson, file) {

@@ -96,6 +96,12 @@ final class Handout implements Callable<Integer> {
         in.use();
         Path file = in.file(lesson);
         Lesson parsed = in.isExercise(file) ? in.readExercise(file) : in.read(file);
+        if (parsed.diagnosis() != null) {
+            throw new CommandException(
+                    lesson
+                            + " is a diagnosis and has no hand-out: students find its cause by"
+                            + " running commands in Vitrine");
+        }
         Path to =
                 output == null
                         ? Path.of(parsed.id() + (hasNoAnswers ? "-no-answers" : "") + ".html")

@@ -171,6 +171,15 @@ final class HandoutTest {
     }
 
     @Test
+    void diagnosisHasNoHandout() {
+        assertThat(run("handout", "what-is-wrong", "--no-answers", "-o", "-")).isEqualTo(2);
+        assertThat(out.toString()).isEmpty();
+        assertThat(err.toString())
+                .startsWith("what-is-wrong is a diagnosis and has no hand-out")
+                .hasLineCount(1);
+    }
+
+    @Test
     void challengeHasItsSettingsAndItsSolution() {
         assertThat(run("handout", "challenge-lost-payments", "--lang", "en", "-o", "-")).isZero();
         assertThat(out.toString())
