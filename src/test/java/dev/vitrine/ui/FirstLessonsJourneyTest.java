@@ -99,6 +99,33 @@ final class FirstLessonsJourneyTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void clickOnAValueOfTheOutputAnswers() {
+        try (OpenWindow open = OpenWindow.withLesson("kafka-commands", LESSONS)) {
+            LessonModel lesson = open.window().lesson();
+            LessonStudent student = new LessonStudent(open, false);
+            Await.until("the first step", student::waits);
+            student.doOneThing();
+            Await.until("the output", () -> student.waits() && isShown(open, ".v-terminal-lit"));
+            student.doOneThing();
+            Await.until("the question", () -> isAt(lesson, 2) && student.waits());
+
+            // The first value on offer is the leader of the other partition: the second choice.
+            open.click(".v-terminal-offered");
+            Await.until("the choice", () -> Objects.equals(lesson.selectedProperty().get(), 1L));
+            open.robot.type(KeyCode.SPACE);
+
+            Await.until(
+                    "both marks",
+                    () -> isShown(open, ".v-terminal-wrong") && isShown(open, ".v-terminal-right"));
+        }
+    }
+
+    private static boolean isShown(OpenWindow open, String css) {
+        return open.window().scene().lookup(css) != null;
+    }
+
     private static OpenWindow openFirstLesson() {
         return OpenWindow.withLesson("first-record", LESSONS);
     }

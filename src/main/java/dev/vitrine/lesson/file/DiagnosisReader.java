@@ -136,7 +136,7 @@ final class DiagnosisReader {
         for (String cause : causes) {
             Expression isRight =
                     new Expression.Constant(new Value.Bool(cause.equals(right)), Value.Type.TRUTH);
-            choices.add(new Question.Choice(cause, null, new ParsedExpression(isRight)));
+            choices.add(new Question.Choice(cause, null, null, new ParsedExpression(isRight)));
         }
         return new Question.OfChoice(diagnosis.text("question"), List.copyOf(choices));
     }

@@ -50,12 +50,12 @@ public final class StageLight {
 
     /// @param value null for none
     public void show(@Nullable OutputValue value) {
-        show(value == null ? List.of() : List.of(value), value);
+        showAll(value == null ? List.of() : List.of(value), value);
     }
 
     /// @param values get rings
     /// @param explained gets the sentence; null for none
-    public void show(List<OutputValue> values, @Nullable OutputValue explained) {
+    public void showAll(List<OutputValue> values, @Nullable OutputValue explained) {
         over.getChildren().remove(sentence);
         if (explained != null) {
             sentence.setText(ValueMeaning.sentence(explained));

@@ -37,7 +37,7 @@ record OutputRings(LessonModel model, StageLight light, Node cause) {
                 ValueMarks.of(model).lit(model.references().outputsProperty().get());
         // The meaning of a value would be the answer.
         OutputValue explained = asked != null && asked.waitsForOutput() ? null : pointed;
-        light.show(pointed == null ? lit : List.of(pointed), explained);
+        light.showAll(pointed == null ? lit : List.of(pointed), explained);
         cause.setOpacity(explained == null ? 1 : 0);
     }
 }
