@@ -80,6 +80,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.Naming", "what a person types"),
                     Map.entry("ui.model.OutsideClientText", "the value of acks"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
+                    Map.entry("ui.model.SettingText", "the name of a class in a setting"),
                     Map.entry("ui.stage.Addresses", "the port in bootstrap.servers"),
                     Map.entry("ui.stage.CardPart", "words, to break lines"),
                     Map.entry("ui.stage.ChangedLog", "Kafka's name of an exception"),

@@ -1,12 +1,5 @@
 package dev.vitrine.cli;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import dev.vitrine.ui.handout.TaskPage;
-import dev.vitrine.ui.handout.QuestionPage;
-import dev.vitrine.ui.handout.ChallengeTranscript;
-import dev.vitrine.live.ClusterConfig;
-import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.exercise.StarterFiles;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
@@ -14,6 +7,8 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.SnapshotFeed;
@@ -23,9 +18,12 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SvgPainter;
+import dev.vitrine.ui.handout.ChallengeTranscript;
 import dev.vitrine.ui.handout.Figure;
 import dev.vitrine.ui.handout.HandoutPage;
 import dev.vitrine.ui.handout.LessonTranscript;
+import dev.vitrine.ui.handout.QuestionPage;
+import dev.vitrine.ui.handout.TaskPage;
 import dev.vitrine.ui.still.LessonStage;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
@@ -45,15 +43,18 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /// `handout LESSON`: a lesson as one HTML file for students.
 @Command(
         name = "handout",
         description =
-                "Write a lesson, a challenge or an exercise as one HTML file for students: its texts, questions and pictures,"
-                        + " and the answers folded away. It can be read on a phone and printed."
-                        + " Plays the lesson first, because the run gives the answers.",
+                "Write a lesson, a challenge or an exercise as one HTML file for students: its"
+                    + " texts, questions and pictures, and the answers folded away. It can be read"
+                    + " on a phone and printed. Plays the lesson first, because the run gives the"
+                    + " answers.",
         sortOptions = false)
 final class Handout implements Callable<Integer> {
     private static final Path STANDARD_OUTPUT = Path.of("-");
@@ -69,7 +70,8 @@ final class Handout implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "LESSON",
-            description = "The lesson's file, or its id as the commands lessons and exercise list it.")
+            description =
+                    "The lesson's file, or its id as the commands lessons and exercise list it.")
     private String lesson = "";
 
     @Option(
@@ -152,7 +154,8 @@ final class Handout implements Callable<Integer> {
         HeadlessDrawing.start();
         EventHub hub = new EventHub();
         try (SnapshotFeed feed = new SnapshotFeed(hub);
-                Player player = Player.open(parsed, parsed.timings(), hub, ClusterConfig::repeatable)) {
+                Player player =
+                        Player.open(parsed, parsed.timings(), hub, ClusterConfig::repeatable)) {
             SvgStage stage = new SvgStage(new LessonStage(player, feed));
             player.setHurrying(true);
             if (parsed.isChallenge()) {
@@ -191,8 +194,8 @@ final class Handout implements Callable<Integer> {
                     .getErr()
                     .println(
                             "The sentences after the first question are left out, because they may"
-                                    + " tell an answer. To keep them, check them, and give at least one step"
-                                    + " \"onPaper\": a text that replaces it.");
+                                + " tell an answer. To keep them, check them, and give at least one"
+                                + " step \"onPaper\": a text that replaces it.");
         }
         return QuestionPage.of(parsed, transcript, library.language());
     }

@@ -157,16 +157,30 @@ final class HandoutTest {
 
     @Test
     void pageWithoutAnswersHasNothingFromAfterTheFirstQuestion() throws IOException {
-        Files.writeString(lesson, LESSON.replace("\"yourTurn\"", """
-                "narrate": "The log ends at 3.",
-                "ask": { "question": "How many are down?", "number": "brokersDown()" },
-                "yourTurn"\
-                """));
+        Files.writeString(
+                lesson,
+                LESSON.replace(
+                        "\"yourTurn\"",
+                        """
+                        "narrate": "The log ends at 3.",
+                        "ask": { "question": "How many are down?", "number": "brokersDown()" },
+                        "yourTurn"\
+                        """));
 
         assertThat(run("handout", lesson + "", "--no-answers", "--lang", "en", "-o", "-")).isZero();
         assertThat(out.toString())
-                .contains("Broker 1 leads.", "Where does the log end?", "How many are down?", "#picture-1")
-                .doesNotContain("<details", "class=\"right", "Offsets begin", "ends at 3", "picture-2", ">Ann<");
+                .contains(
+                        "Broker 1 leads.",
+                        "Where does the log end?",
+                        "How many are down?",
+                        "#picture-1")
+                .doesNotContain(
+                        "<details",
+                        "class=\"right",
+                        "Offsets begin",
+                        "ends at 3",
+                        "picture-2",
+                        ">Ann<");
         assertThat(err.toString()).contains("onPaper");
     }
 
@@ -183,7 +197,8 @@ final class HandoutTest {
     void challengeHasItsSettingsAndItsSolution() {
         assertThat(run("handout", "challenge-lost-payments", "--lang", "en", "-o", "-")).isZero();
         assertThat(out.toString())
-                .contains("Every acknowledged payment is still there.", "Look at acks.", "#picture-2")
+                .contains(
+                        "Every acknowledged payment is still there.", "Look at acks.", "#picture-2")
                 .contains("<td>Producer shop: acks</td>\n<td><span>1</span>")
                 .contains("<p class=\"right\">Producer shop: acks → all</p>");
     }
@@ -192,7 +207,8 @@ final class HandoutTest {
     void exerciseWithoutAnswersHasItsTaskAndNoHint() {
         assertThat(run("handout", "one-bill", "--no-answers", "--lang", "en", "-o", "-")).isZero();
         assertThat(out.toString())
-                .contains("Write a program that reads", "vitrine test one-bill -- ", "A broker dies")
+                .contains(
+                        "Write a program that reads", "vitrine test one-bill -- ", "A broker dies")
                 .doesNotContain("transactional.id", "<details", "count together");
     }
 

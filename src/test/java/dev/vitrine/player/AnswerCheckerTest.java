@@ -44,7 +44,10 @@ final class AnswerCheckerTest extends EventsByHand {
 
     private static Question.Choice leads(int broker) {
         return new Question.Choice(
-                "number " + broker, null, null, new ParsedExpression(Conditions.equal(LEADER, broker)));
+                "number " + broker,
+                null,
+                null,
+                new ParsedExpression(Conditions.equal(LEADER, broker)));
     }
 
     private AnswerResult check(Question question) {

@@ -122,7 +122,8 @@ public final class LessonSchema {
                             "click",
                             new Text(),
                             "A partition, topic, client, group or broker, or an offset as in"
-                                    + " orders-0 5, or a value in the output of a command as in Leader of orders-0. Clicking it gives this answer."),
+                                + " orders-0 5, or a value in the output of a command as in Leader"
+                                + " of orders-0. Clicking it gives this answer."),
                     required(
                             "rightIf",
                             CONDITION,
@@ -271,7 +272,8 @@ public final class LessonSchema {
                     field(
                             "onPaper",
                             new Prose(),
-                            "What a hand-out without answers has in place of this step's sentence, question and choices, if they tell an earlier answer."));
+                            "What a hand-out without answers has in place of this step's sentence,"
+                                    + " question and choices, if they tell an earlier answer."));
 
     static final ObjectSchema CHAPTER =
             object(

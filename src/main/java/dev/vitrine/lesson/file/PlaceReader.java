@@ -1,8 +1,5 @@
 package dev.vitrine.lesson.file;
 
-import org.jspecify.annotations.Nullable;
-import dev.vitrine.tools.OutputValue.Field;
-import dev.vitrine.tools.OutputReader;
 import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Place;
 import dev.vitrine.lesson.Spot;
@@ -13,6 +10,10 @@ import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.tools.OutputReader;
+import dev.vitrine.tools.OutputValue.Field;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.regex.Matcher;

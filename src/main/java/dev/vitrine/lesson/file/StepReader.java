@@ -1,6 +1,5 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Control;
@@ -9,6 +8,7 @@ import dev.vitrine.lesson.Expectation.When;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Measure;
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;

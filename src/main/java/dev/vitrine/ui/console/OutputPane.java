@@ -2,15 +2,13 @@ package dev.vitrine.ui.console;
 
 import static dev.vitrine.text.Texts.say;
 
-import javafx.scene.shape.Rectangle;
-import javafx.geometry.Bounds;
-import java.util.function.Function;
-import dev.vitrine.ui.console.ValueMarks.Mark;
 import dev.vitrine.tools.OutputLines;
 import dev.vitrine.tools.OutputValue;
+import dev.vitrine.ui.console.ValueMarks.Mark;
 
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.SimpleDoubleProperty;
+import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Cursor;
 import javafx.scene.Group;
@@ -25,6 +23,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Path;
+import javafx.scene.shape.Rectangle;
 import javafx.scene.text.Text;
 
 import org.jspecify.annotations.Nullable;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -284,7 +284,8 @@ final class OutputPane extends ScrollPane {
         }
         pointed = next;
         light.getChildren().clear();
-        column.setCursor(isOffered(next) ? Cursor.HAND : next == null ? Cursor.TEXT : Cursor.DEFAULT);
+        column.setCursor(
+                isOffered(next) ? Cursor.HAND : next == null ? Cursor.TEXT : Cursor.DEFAULT);
         setAccessibleText(next == null ? null : ValueMeaning.sentence(next.value));
         if (next != null) {
             light.getChildren()

@@ -2,8 +2,8 @@ package dev.vitrine.ui.console;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.OutputSpot;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.tools.OutputValue;

@@ -7,7 +7,6 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.ui.handout.PlayedStep.Asked;
 
-
 import java.util.List;
 
 /// Writes a lesson as one HTML file without scripts. On the screen each answer is folded away below

@@ -176,7 +176,7 @@ public final class LessonTranscript implements Audience {
                         explanation,
                         after,
                         step.variation(),
- step.guidance().onPaper(),
- step.keepsOutput()));
+                        step.guidance().onPaper(),
+                        step.keepsOutput()));
     }
 }

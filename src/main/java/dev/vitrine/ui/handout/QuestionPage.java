@@ -2,11 +2,11 @@ package dev.vitrine.ui.handout;
 
 import static dev.vitrine.text.Texts.say;
 
-import java.util.stream.Stream;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.handout.PlayedStep.Asked;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Writes a lesson without its answers. The questions have the same numbers as in a [HandoutPage].
 ///
@@ -54,7 +54,10 @@ public final class QuestionPage {
         sheet.begin(
                 true,
                 leavesOutSentences(lesson)
-                        ? say("Play the lesson in Vitrine. It shows what happens before each question.") : "");
+                        ? say(
+                                "Play the lesson in Vitrine. It shows what happens before each"
+                                        + " question.")
+                        : "");
         String output = "";
         // The steps after the last question only explain.
         for (int at = 0; at < steps.size() && (number < questions || questions == 0); at++) {

@@ -75,7 +75,8 @@ public final class TaskPage {
                     .close("td")
                     .open("td");
             each.values()
-                    .forEach(value -> html.text("span", SettingText.value(each, value), "class", "value"));
+                    .forEach(value ->
+                            html.text("span", SettingText.value(each, value), "class", "value"));
             html.close("td").close("tr");
         }
         html.close("table");

@@ -3,7 +3,6 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import javafx.geometry.Insets;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.player.Turn;
 import dev.vitrine.ui.console.StepOutput;
@@ -17,6 +16,7 @@ import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.beans.Observable;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;

@@ -2,12 +2,12 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.ui.model.SettingText;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.SettingText;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Styles;
 

@@ -2,14 +2,14 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.tools.OutputValue;
-import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.AnswerResult;
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.tools.OutputValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,12 @@ public record ShownQuestion(
     /// @param thing an item of the stage that chooses this when clicked; null for none
     /// @param offset in the partition that is the thing, or [Spot#WHOLE]
     /// @param output a value in the output of a command that chooses this; null for none
-    public record Choice(String text, long value, @Nullable Subject thing, long offset, @Nullable OutputSpot output) {
+    public record Choice(
+            String text,
+            long value,
+            @Nullable Subject thing,
+            long offset,
+            @Nullable OutputSpot output) {
         public Choice(String text, long value, @Nullable Subject thing) {
             this(text, value, thing, Spot.WHOLE, null);
         }

@@ -1,13 +1,13 @@
 package dev.vitrine.ui.still;
 
-import dev.vitrine.tools.OutputValue;
-import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.tools.OutputValue;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.HeadlessDrawing;
