@@ -216,6 +216,7 @@ final class ArchitectureTest {
     @Test
     void topicsAndProgramsAreDrawnWithoutAWindow() {
         check(none("dev.vitrine.ui.flow..", "it only computes shapes", "javafx.."));
+        check(none("dev.vitrine.ui.sides..", "it only computes shapes", "javafx.."));
     }
 
     @Test

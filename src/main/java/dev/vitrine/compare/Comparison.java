@@ -5,6 +5,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.SettingChange;
+import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.player.Rehearsal;
 import dev.vitrine.workload.WorkloadException;
@@ -25,6 +26,11 @@ public record Comparison(Lesson lesson, ChangeableSetting varied, int times) {
 
     /// @throws WorkloadException with one sentence if the values cannot be compared
     public Comparison {
+        SideBySide sides = lesson.sideBySide();
+        if (sides != null && sides.left().setting().key().equals(varied.key())) {
+            throw new WorkloadException(
+                    "the lesson itself has two values of " + varied.key() + ", side by side");
+        }
         List<String> values = varied.values();
         if (values.size() > VALUES_MAX) {
             throw new WorkloadException("at most " + VALUES_MAX + " values can be compared");

@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
 ///   a lesson of steps
 /// @param exercise the task for a program that the chapters test; null for other lessons
 /// @param measures what a comparison measures; empty if the lesson does not say
+/// @param sideBySide null for a lesson with one cluster
 public record Lesson(
         String id,
         String title,
@@ -41,7 +42,8 @@ public record Lesson(
         @Nullable List<Term> knows,
         @Nullable Challenge challenge,
         @Nullable Exercise exercise,
-        List<Measure> measures) {
+        List<Measure> measures,
+        @Nullable SideBySide sideBySide) {
 
     /// A lesson that is no exercise, and lists nothing to measure.
     public Lesson(
@@ -59,7 +61,7 @@ public record Lesson(
             @Nullable Challenge challenge) {
         this(
                 id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
-                knows, challenge, null, List.of());
+                knows, challenge, null, List.of(), null);
     }
 
     /// The cluster and the clients at the start of the lesson.
@@ -242,27 +244,88 @@ public record Lesson(
     /// This lesson with other chapters.
     public Lesson withChapters(List<Chapter> others) {
         return new Lesson(
-                id, title, summary, watchFor, level, tags, timings, topology, others, minutes,
-                knows, challenge, exercise, measures);
+                id,
+                title,
+                summary,
+                watchFor,
+                level,
+                tags,
+                timings,
+                topology,
+                others,
+                minutes,
+                knows,
+                challenge,
+                exercise,
+                measures,
+                sideBySide);
     }
 
     /// This lesson for students who know some terms.
     public Lesson knowing(List<Term> terms) {
         return new Lesson(
-                id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
-                terms, challenge, exercise, measures);
+                id,
+                title,
+                summary,
+                watchFor,
+                level,
+                tags,
+                timings,
+                topology,
+                chapters,
+                minutes,
+                terms,
+                challenge,
+                exercise,
+                measures,
+                sideBySide);
+    }
+
+    /// This lesson on two clusters. Its topology and its steps have the left value.
+    public Lesson onTwoClusters(SideBySide sides) {
+        return sides.left()
+                .applyTo(
+                        new Lesson(
+                                id, title, summary, watchFor, level, tags, timings, topology,
+                                chapters, minutes, knows, challenge, exercise, measures, sides));
     }
 
     Lesson withChallenge(Challenge other) {
         return new Lesson(
-                id, title, summary, watchFor, level, tags, timings, topology, chapters, minutes,
-                knows, other, exercise, measures);
+                id,
+                title,
+                summary,
+                watchFor,
+                level,
+                tags,
+                timings,
+                topology,
+                chapters,
+                minutes,
+                knows,
+                other,
+                exercise,
+                measures,
+                sideBySide);
     }
 
     Lesson withTopology(Topology other) {
         return new Lesson(
-                id, title, summary, watchFor, level, tags, timings, other, chapters, minutes, knows,
-                challenge, exercise, measures);
+                id,
+                title,
+                summary,
+                watchFor,
+                level,
+                tags,
+                timings,
+                other,
+                chapters,
+                minutes,
+                knows,
+                challenge,
+                exercise,
+                measures,
+                sideBySide);
     }
 
     /// This lesson with the replicas of its topics on the same brokers as in a cluster that has

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -65,12 +66,26 @@ public final class Cluster implements AutoCloseable {
     private final Thread atExit = new Thread(this::close, "vitrine-close");
     private boolean closed;
 
-    private Cluster(ClusterConfig config, EventHub hub, NodeFactory factory, LongSupplier dateMs) {
-        this.clock = new DilatableClock(dateMs, System::nanoTime);
-        this.keeper = new TimeKeeper(clock);
+    /// The nodes of all clusters that have this cluster's time.
+    private final List<ManagedNode> timed;
+
+    /// Whether the time is that of another cluster.
+    private final boolean isBeside;
+
+    /// @param first the cluster whose time this one shares; null for a time of its own
+    private Cluster(
+            ClusterConfig config,
+            EventHub hub,
+            NodeFactory factory,
+            LongSupplier dateMs,
+            @Nullable Cluster first) {
+        this.isBeside = first != null;
+        this.timed = first == null ? new CopyOnWriteArrayList<>() : first.timed;
+        this.clock = first == null ? new DilatableClock(dateMs, System::nanoTime) : first.clock;
+        this.keeper = first == null ? new TimeKeeper(clock) : first.keeper;
         this.injector = new Injector(this, members, network, clock, this::emit);
-        this.stepper = new Stepper(members, clock);
-        this.skipper = new TimeSkipper(members.values(), clock, keeper);
+        this.stepper = first == null ? new Stepper(timed, clock) : first.stepper;
+        this.skipper = first == null ? new TimeSkipper(timed, clock, keeper) : first.skipper;
         this.config = config;
         this.settings = config.check();
         this.hub = hub;
@@ -106,7 +121,18 @@ public final class Cluster implements AutoCloseable {
     /// @param dateMs that clock, in milliseconds since the epoch; it may jump
     public static Cluster start(
             ClusterConfig config, EventHub hub, NodeFactory factory, LongSupplier dateMs) {
-        Cluster cluster = new Cluster(config, hub, factory, dateMs);
+        return started(new Cluster(config, hub, factory, dateMs, null));
+    }
+
+    /// Starts a second cluster with this cluster's time. They pause, slow down, step and skip
+    /// together, and their events have the same times. Close the second one first.
+    ///
+    /// @throws ClusterException as [#start(ClusterConfig, EventHub)]
+    public Cluster startBeside(ClusterConfig other, EventHub otherHub) {
+        return started(new Cluster(other, otherHub, factory, System::currentTimeMillis, this));
+    }
+
+    private static Cluster started(Cluster cluster) {
         try {
             cluster.startAll();
             return cluster;
@@ -118,11 +144,14 @@ public final class Cluster implements AutoCloseable {
 
     private synchronized void startAll() {
         Runtime.getRuntime().addShutdownHook(atExit);
-        keeper.start();
+        if (!isBeside) {
+            keeper.start();
+        }
         List<Role> roles = folder.roles();
         for (int nodeId = 1; nodeId <= roles.size(); nodeId++) {
             members.put(nodeId, member(nodeId, roles.get(nodeId - 1)));
         }
+        timed.addAll(members.values());
         // All fixed ports first, so that the system does not choose one of them for another node.
         members.values().forEach(member -> member.ports.hold());
         Map<Integer, Ports.Listeners> listeners = new ConcurrentSkipListMap<>();
@@ -449,6 +478,7 @@ public final class Cluster implements AutoCloseable {
             throw new ClusterException(String.valueOf(e.getMessage()), e);
         }
         members.put(nodeId, added);
+        timed.add(added);
         prepare(added);
         run(added, listeners);
         return nodeId;
@@ -586,7 +616,9 @@ public final class Cluster implements AutoCloseable {
             }
             member.ports.free();
         }
-        keeper.close();
+        if (!isBeside) {
+            keeper.close();
+        }
         network.closeKept();
         folder.close();
         try {

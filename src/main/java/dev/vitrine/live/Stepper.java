@@ -6,10 +6,10 @@ import dev.vitrine.live.LiveNode.NextStep;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,7 @@ final class Stepper {
 
     private record Run(Goal kind, CompletableFuture<Event> reached) {}
 
-    private final SortedMap<Integer, ManagedNode> members;
+    private final Collection<ManagedNode> members;
     private final DilatableClock clock;
     private final Object stepping = new Object();
     private volatile @Nullable Run run;
@@ -48,7 +48,7 @@ final class Stepper {
     private volatile boolean hasEmitted;
     private final Map<String, List<Integer>> inSync = new HashMap<>();
 
-    Stepper(SortedMap<Integer, ManagedNode> members, DilatableClock clock) {
+    Stepper(Collection<ManagedNode> members, DilatableClock clock) {
         this.members = members;
         this.clock = clock;
     }
@@ -74,7 +74,7 @@ final class Stepper {
         LiveNode next = null;
         NextStep best = NextStep.NONE;
         long firstDeadlineMs = Long.MAX_VALUE;
-        for (LiveNode each : ManagedNode.running(members.values())) {
+        for (LiveNode each : ManagedNode.running(members)) {
             NextStep offer = LiveNode.answer(each.nextStep().exceptionally(_ -> NextStep.NONE));
             if (offer.arrival() < best.arrival()
                     || (best.arrival() == Long.MAX_VALUE

@@ -167,7 +167,7 @@ final class ActionRunner {
         }
         // The next action may need the new topic or broker.
         if (action instanceof Action.CreateTopic(TopicPlan topic)) {
-            if (!observer.await(topic::isReadyIn, Wait.WITHIN_MS)) {
+            if (!observer.awaitTopic(topic, Wait.WITHIN_MS)) {
                 throw new LessonFailedException(
                         "topic "
                                 + topic.name()
@@ -175,7 +175,7 @@ final class ActionRunner {
                                 + " replicas");
             }
         } else if (action instanceof Action.AddBroker) {
-            cluster.awaitReady(READY_MAX);
+            observer.awaitReady(READY_MAX);
         }
     }
 

@@ -2,8 +2,11 @@ package dev.vitrine.player;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Expectation;
+import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.SettingChange;
 import dev.vitrine.lesson.expression.EvaluationInput;
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.ExpressionEvaluator;
@@ -62,6 +65,11 @@ final class ClusterObserver implements AutoCloseable {
     private final Workload workload;
     private final HurriedWait hurried;
     private volatile boolean isHurrying;
+
+    /// Reads the second cluster, and says how that differs; both null for one cluster.
+    private final @Nullable ClusterObserver onRight;
+
+    private final @Nullable SettingChange rightChange;
     private boolean isMeasuring;
 
     /// The values of the names from `let`.
@@ -74,10 +82,22 @@ final class ClusterObserver implements AutoCloseable {
 
     /// @param feed is closed together with this observer
     ClusterObserver(SnapshotFeed feed, Cluster cluster, Workload workload) {
+        this(feed, cluster, workload, null);
+    }
+
+    /// @param right null for one cluster; its feed is closed, too
+    ClusterObserver(
+            SnapshotFeed feed, Cluster cluster, Workload workload, @Nullable RightSide right) {
+        this.onRight =
+                right == null
+                        ? null
+                        : new ClusterObserver(
+                                right.feed(), right.run().cluster(), right.run().workload());
+        this.rightChange = right == null ? null : right.sides().right();
         this.feed = feed;
         this.cluster = cluster;
         this.workload = workload;
-        this.hurried = new HurriedWait(feed, cluster, workload);
+        this.hurried = new HurriedWait(feed, cluster, workload, right);
     }
 
     /// @param audience may have a user who can resume time
@@ -103,7 +123,11 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     List<String> uncausedFailures() {
-        return feed.uncausedFailures();
+        List<String> all = new ArrayList<>(feed.uncausedFailures());
+        if (onRight != null) {
+            all.addAll(onRight.uncausedFailures());
+        }
+        return all;
     }
 
     /// Gives names to the values that are known now, for the texts of a step.
@@ -170,6 +194,28 @@ final class ClusterObserver implements AutoCloseable {
             awaitMore(POLL_MS);
         }
         return true;
+    }
+
+    /// Waits until the nodes of each cluster are ready.
+    void awaitReady(Duration within) {
+        cluster.awaitReady(within);
+        if (onRight != null) {
+            onRight.awaitReady(within);
+        }
+    }
+
+    /// Waits until a topic is ready in each cluster.
+    ///
+    /// @return false if the time is over
+    boolean awaitTopic(TopicPlan topic, long withinMs) throws InterruptedException {
+        ClusterObserver other = onRight;
+        if (other != null
+                && rightChange != null
+                && rightChange.applyTo(new Action.CreateTopic(topic))
+                        instanceof Action.CreateTopic(TopicPlan there)) {
+            return await(now -> topic.isReadyIn(now) && there.isReadyIn(other.now()), withinMs);
+        }
+        return await(topic::isReadyIn, withinMs);
     }
 
     /// Waits until a condition is true.
@@ -268,6 +314,9 @@ final class ClusterObserver implements AutoCloseable {
         for (Expectation fact : facts) {
             if (fact.isWatched()) {
                 ContinuousCheck check = new ContinuousCheck(fact, workload.ledger(), named);
+                if (onRight != null) {
+                    onRight.feed.add(check.onRight(onRight.workload.ledger()));
+                }
                 feed.add(check);
                 checks.add(check);
             }
@@ -278,6 +327,11 @@ final class ClusterObserver implements AutoCloseable {
     /// Stops these checks. They have seen all events before the call.
     void stopChecks(List<ContinuousCheck> checks) {
         checks.forEach(feed::remove);
+        for (ContinuousCheck check : checks) {
+            if (onRight != null) {
+                onRight.feed.remove(check.onRight(onRight.workload.ledger()));
+            }
+        }
     }
 
     // ---- what facts are computed from ----------------------------------------------------------
@@ -288,26 +342,32 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     private ExpressionEvaluator facts(Snapshot now) {
+        return onRight == null
+                ? new ExpressionEvaluator(input(now, named))
+                : new ExpressionEvaluator(input(now, named), onRight.input(onRight.now(), named));
+    }
+
+    private EvaluationInput input(Snapshot now, Map<String, Value> names) {
         Map<String, Boolean> audits = new TreeMap<>();
-        return new ExpressionEvaluator(
-                new EvaluationInput(
-                        now,
-                        workload.ledger(),
-                        named,
-                        topic -> audits.computeIfAbsent(topic, this::readLogs),
-                        this::checksum,
-                        program == null ? null : program.facts(now)));
+        return new EvaluationInput(
+                now,
+                workload.ledger(),
+                names,
+                topic -> audits.computeIfAbsent(topic, this::readLogs),
+                this::checksum,
+                program == null ? null : program.facts(now));
     }
 
     /// The state now, without reading the logs. Only the ledger is used.
     private ExpressionEvaluator factsWithoutLogs() {
-        return new ExpressionEvaluator(
-                new EvaluationInput(
-                        now(),
-                        workload.ledger(),
-                        named,
-                        _ -> true,
-                        (_, _) -> OptionalLong.empty()));
+        return onRight == null
+                ? new ExpressionEvaluator(withoutLogs(named))
+                : new ExpressionEvaluator(withoutLogs(named), onRight.withoutLogs(named));
+    }
+
+    private EvaluationInput withoutLogs(Map<String, Value> names) {
+        return new EvaluationInput(
+                now(), workload.ledger(), names, _ -> true, (_, _) -> OptionalLong.empty());
     }
 
     private OptionalLong checksum(TopicPartition id, int node) {
@@ -349,5 +409,8 @@ final class ClusterObserver implements AutoCloseable {
     @Override
     public void close() {
         feed.close();
+        if (onRight != null) {
+            onRight.close();
+        }
     }
 }

@@ -25,6 +25,12 @@ public final class ContinuousCheck implements Consumer<Snapshot> {
     private final Ledger ledger;
     private final Map<String, Value> named;
     private @Nullable String violation;
+    private @Nullable EvaluationInput left;
+
+    /// Both null for one cluster.
+    private @Nullable EvaluationInput right;
+
+    private @Nullable Consumer<Snapshot> rightListener;
     private boolean wasTrue;
     private String lastFound = "";
     private String otherwise = "";
@@ -37,20 +43,40 @@ public final class ContinuousCheck implements Consumer<Snapshot> {
     }
 
     @Override
-    public void accept(Snapshot snapshot) {
-        if (violation != null) {
+    public synchronized void accept(Snapshot snapshot) {
+        left = input(snapshot, ledger);
+        check();
+    }
+
+    /// What receives the states of a second cluster; always the same object. It must get its first
+    /// state before this check does.
+    synchronized Consumer<Snapshot> onRight(Ledger its) {
+        if (rightListener == null) {
+            rightListener = snapshot -> acceptRight(input(snapshot, its));
+        }
+        return rightListener;
+    }
+
+    private synchronized void acceptRight(EvaluationInput state) {
+        right = state;
+        check();
+    }
+
+    private EvaluationInput input(Snapshot snapshot, Ledger its) {
+        return new EvaluationInput(
+                snapshot, its, named, _ -> false, (_, _) -> OptionalLong.empty());
+    }
+
+    private void check() {
+        if (violation != null || left == null) {
             return;
         }
         ExpressionEvaluator evaluator =
-                new ExpressionEvaluator(
-                        new EvaluationInput(
-                                snapshot,
-                                ledger,
-                                named,
-                                _ -> false,
-                                (_, _) -> OptionalLong.empty()));
+                right == null
+                        ? new ExpressionEvaluator(left)
+                        : new ExpressionEvaluator(left, right);
         Expression condition = fact.condition().expression();
-        wasTrue |= evaluator.holds(condition);
+        wasTrue |= isNever() ? evaluator.holdsSomewhere(condition) : evaluator.holds(condition);
         boolean wrong = isNever() ? wasTrue : evaluator.isFalse(condition);
         lastFound = evaluator.found(condition);
         if (wrong) {
@@ -64,7 +90,7 @@ public final class ContinuousCheck implements Consumer<Snapshot> {
         return fact.when() == Expectation.When.NEVER;
     }
 
-    public FactResult result(long afterMs) {
+    public synchronized FactResult result(long afterMs) {
         return violation == null
                 ? new FactResult(fact, true, wasTrue || isNever(), lastFound, afterMs, "")
                 : new FactResult(fact, true, false, violation, afterMs, otherwise, references);

@@ -4,6 +4,8 @@ import dev.vitrine.live.Cluster;
 import dev.vitrine.live.DilatableClock;
 import dev.vitrine.workload.Workload;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -22,8 +24,10 @@ final class HurriedWait {
     private final SnapshotFeed feed;
     private final Cluster cluster;
     private final Workload workload;
+    private final @Nullable RightSide right;
 
-    HurriedWait(SnapshotFeed feed, Cluster cluster, Workload workload) {
+    HurriedWait(SnapshotFeed feed, Cluster cluster, Workload workload, @Nullable RightSide right) {
+        this.right = right;
         this.feed = feed;
         this.cluster = cluster;
         this.workload = workload;
@@ -39,7 +43,7 @@ final class HurriedWait {
     ///
     /// @param isMeasuring whether latencies must stay exact
     void awaitMore(long msMax, boolean isMeasuring) throws InterruptedException {
-        long events = feed.eventCount();
+        long events = eventCount();
         DilatableClock clock = cluster.clock();
         if (clock.isPaused() || clock.slowdown() > 1 || hasOutsideClient()) {
             feed.awaitMore(msMax);
@@ -53,14 +57,25 @@ final class HurriedWait {
             if (Thread.interrupted()) {
                 throw new InterruptedException("the lesson was ended");
             }
-            if (feed.eventCount() != events) {
+            if (eventCount() != events) {
                 return;
             }
             pauseNanos =
                     !(isMeasuring && wouldChangeMeasures())
-                                    && cluster.skipIdleTime(workload::wakeClients)
+                                    && cluster.skipIdleTime(this::wakeClients)
                             ? PAUSE_NANOS_MIN
                             : Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
+        }
+    }
+
+    private long eventCount() {
+        return feed.eventCount() + (right == null ? 0 : right.feed().eventCount());
+    }
+
+    private void wakeClients() {
+        workload.wakeClients();
+        if (right != null) {
+            right.run().workload().wakeClients();
         }
     }
 

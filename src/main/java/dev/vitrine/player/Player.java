@@ -17,6 +17,7 @@ import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Expression;
@@ -65,6 +66,7 @@ public final class Player implements AutoCloseable {
     private final Repairs repairs;
     private final StepActions stepActions;
     private final TrialRun trial;
+    private final @Nullable RightSide right;
 
     /// Null for a lesson of steps.
     private final @Nullable ChallengeRun challenge;
@@ -74,13 +76,15 @@ public final class Player implements AutoCloseable {
     private long waitMsMax = Wait.WITHIN_MS_MAX;
     private boolean triesControls;
 
-    private Player(Lesson lesson, LiveRun run, SnapshotFeed feed) {
+    private Player(Lesson lesson, LiveRun run, SnapshotFeed feed, EventHub rightHub) {
+        SideBySide sides = lesson.sideBySide();
+        this.right = sides == null ? null : new RightSide(lesson, sides, run, feed, rightHub);
         this.lesson = lesson;
         this.run = run;
         this.cluster = run.cluster();
         Workload workload = run.workload();
         ActionExecutor executor = run.executor();
-        this.observer = new ClusterObserver(feed, cluster, workload);
+        this.observer = new ClusterObserver(feed, cluster, workload, right);
         ActionLog actionLog = executor.actionLog();
         ScriptedState script = new ScriptedState(cluster, workload);
         ActionEffects effects = new ActionEffects(cluster, workload, actionLog);
@@ -114,10 +118,22 @@ public final class Player implements AutoCloseable {
             TimingPreset timings,
             EventHub hub,
             UnaryOperator<ClusterConfig> adjust) {
-        ClusterConfig config = adjust.apply(LiveRun.config(lesson.topology(), timings));
+        return open(lesson, timings, hub, new EventHub(), adjust);
+    }
+
+    /// @param rightHub gets the events of the second cluster, if the lesson has one
+    public static Player open(
+            Lesson lesson,
+            TimingPreset timings,
+            EventHub hub,
+            EventHub rightHub,
+            UnaryOperator<ClusterConfig> adjust) {
+        ClusterConfig asked = adjust.apply(LiveRun.config(lesson.topology(), timings));
+        // Two clusters need the same leaders and the same active controller.
+        ClusterConfig config = lesson.sideBySide() == null ? asked : asked.repeatable();
         SnapshotFeed feed = new SnapshotFeed(hub);
         try {
-            return new Player(lesson, LiveRun.start(config, timings, hub), feed);
+            return new Player(lesson, LiveRun.start(config, timings, hub), feed, rightHub);
         } catch (RuntimeException e) {
             feed.close();
             throw e;
@@ -131,6 +147,11 @@ public final class Player implements AutoCloseable {
     /// The user can act on it before, during and after the lesson.
     public LiveRun run() {
         return run;
+    }
+
+    /// Null for a lesson with one cluster.
+    public @Nullable RightSide right() {
+        return right;
     }
 
     /// The present state. Any thread may call until the lesson is over.
@@ -262,12 +283,15 @@ public final class Player implements AutoCloseable {
     // ---- before the first step -----------------------------------------------------------------
 
     private void setUp(Audience audience) throws InterruptedException {
-        cluster.awaitReady(ActionRunner.READY_MAX);
+        observer.awaitReady(ActionRunner.READY_MAX);
         List<Action> first = new ArrayList<>();
         lesson.topology().topics().forEach(topic -> first.add(new Action.CreateTopic(topic)));
         first.addAll(lesson.topology().clients().consumers());
         first.addAll(lesson.topology().clients().producers());
         stepActions.setUp(first, audience);
+        if (right != null) {
+            right.setReady();
+        }
         repairs.settle();
     }
 

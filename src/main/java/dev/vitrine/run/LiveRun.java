@@ -1,5 +1,6 @@
 package dev.vitrine.run;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.Cluster;
@@ -14,11 +15,14 @@ import dev.vitrine.run.action.ClusterLogs;
 import dev.vitrine.workload.Auditor;
 import dev.vitrine.workload.Workload;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /// A running cluster with its clients, and the executor of all actions on them. Lessons, free play
 /// and `serve` each have one. Any thread may call.
@@ -27,18 +31,22 @@ public final class LiveRun implements Run, AutoCloseable {
     private final Workload workload;
     private final ActionExecutor executor;
     private final TimingPreset timings;
-    private final RunningClusters.Entry announced;
+    private final RunningClusters.@Nullable Entry announced;
     private final RunData present = new LiveData(this);
 
     /// Whether the data of the cluster is kept after its end.
     private final boolean isStored;
 
-    private LiveRun(Cluster cluster, TimingPreset timings, boolean isStored) {
+    /// The second of two runs side by side; null for a single run.
+    private volatile @Nullable LiveRun right;
+
+    /// @param isAnnounced whether Kafka's tools find it without an address
+    private LiveRun(Cluster cluster, TimingPreset timings, boolean isStored, boolean isAnnounced) {
         this.cluster = cluster;
         this.workload = new Workload(cluster::bootstrap, cluster.clientClock(), cluster.hub());
         this.executor = new ActionExecutor(cluster, workload, timings);
         this.timings = timings;
-        this.announced = RunningClusters.ofUser().add(cluster.bootstrap());
+        this.announced = isAnnounced ? RunningClusters.ofUser().add(cluster.bootstrap()) : null;
         this.isStored = isStored;
     }
 
@@ -58,7 +66,23 @@ public final class LiveRun implements Run, AutoCloseable {
     /// @param hub gets all events; a subscription that is opened before this call misses none
     /// @throws ClusterException with one sentence if the cluster cannot start
     public static LiveRun start(ClusterConfig config, TimingPreset timings, EventHub hub) {
-        return new LiveRun(Cluster.start(config, hub), timings, config.dataDir().isPresent());
+        return new LiveRun(Cluster.start(config, hub), timings, config.dataDir().isPresent(), true);
+    }
+
+    /// Starts a second run with this run's time. Each later action of [#executor] reaches both, and
+    /// both end together. Call it once, before the first action.
+    ///
+    /// @param onLeft changes an action for this run, like `onRight` for the second
+    /// @throws ClusterException as [#start]
+    public LiveRun startRight(
+            ClusterConfig config,
+            EventHub hub,
+            UnaryOperator<Action> onLeft,
+            UnaryOperator<Action> onRight) {
+        LiveRun second = new LiveRun(cluster.startBeside(config, hub), timings, false, false);
+        right = second;
+        executor.runAlsoOn(second.executor, onLeft, onRight);
+        return second;
     }
 
     @Override
@@ -103,7 +127,13 @@ public final class LiveRun implements Run, AutoCloseable {
     /// kept.
     @Override
     public void close() {
-        announced.close();
+        LiveRun second = right;
+        if (second != null) {
+            second.close();
+        }
+        if (announced != null) {
+            announced.close();
+        }
         executor.commands().close();
         if (isStored) {
             // The last records and commits need brokers that answer.

@@ -23,6 +23,14 @@ public sealed interface Expression {
         }
     }
 
+    /// `left(…)` or `right(…)`: a value in one of two clusters.
+    record OnSide(boolean isRight, Expression what) implements Expression {
+        @Override
+        public Value.Type type() {
+            return what.type();
+        }
+    }
+
     /// `left + right` or `left - right`.
     record Sum(Expression left, boolean minus, Expression right) implements Expression {
         @Override
@@ -121,6 +129,7 @@ public sealed interface Expression {
             case Comparison(Expression left, Operator _, Expression right) ->
                     Stream.concat(left.calls(), right.calls());
             case Not(Expression what) -> what.calls();
+            case OnSide(boolean _, Expression what) -> what.calls();
             case And(List<Expression> all) -> all.stream().flatMap(Expression::calls);
             case Or(List<Expression> any) -> any.stream().flatMap(Expression::calls);
         };

@@ -24,8 +24,32 @@ import java.util.function.ToLongFunction;
 public final class ExpressionEvaluator {
     private final EvaluationInput input;
 
+    /// Null for one cluster.
+    private final @Nullable TwoClusters sides;
+
+    /// Whether a condition is about both of them.
+    private final boolean isOfBoth;
+
     public ExpressionEvaluator(EvaluationInput input) {
+        this(input, null, false);
+    }
+
+    /// For two clusters. A condition must hold in both; any other value is that of the left one.
+    public ExpressionEvaluator(EvaluationInput left, EvaluationInput right) {
+        this(left, new TwoClusters(left, right), true);
+    }
+
+    ExpressionEvaluator(EvaluationInput input, @Nullable TwoClusters sides, boolean isOfBoth) {
         this.input = input;
+        this.sides = sides;
+        this.isOfBoth = isOfBoth;
+    }
+
+    /// Whether a condition is true in at least one cluster.
+    public boolean holdsSomewhere(Expression condition) {
+        return sides == null
+                ? holds(condition)
+                : sides.on(false).holds(condition) || sides.on(true).holds(condition);
     }
 
     /// Whether a condition is true. An unknown value counts as false.
@@ -39,7 +63,12 @@ public final class ExpressionEvaluator {
     }
 
     public Value value(Expression expression) {
+        if (isOfBoth && sides != null && expression.type() == Value.Type.TRUTH) {
+            return sides.inBoth(expression);
+        }
         return switch (expression) {
+            case Expression.OnSide(boolean isRight, Expression what) ->
+                    sides == null ? Value.UNKNOWN : sides.on(isRight).value(what);
             case Expression.Constant(Value value, Value.Type _) -> value;
             case Expression.Named(String name, Value.Type _) ->
                     input.named().getOrDefault(name, Value.UNKNOWN);
@@ -91,6 +120,9 @@ public final class ExpressionEvaluator {
     /// The values of the parts of a condition, as text: `lost(orders) is 4`. Constants are left
     /// out.
     public String found(Expression condition) {
+        if (isOfBoth && sides != null) {
+            return sides.found(condition);
+        }
         List<String> parts = new ArrayList<>();
         collect(condition, parts);
         return String.join(", ", parts);
@@ -106,7 +138,7 @@ public final class ExpressionEvaluator {
                 collect(right, parts);
             }
             case Expression.Constant _ -> {}
-            case Expression.Sum _, Expression.Named _, Expression.Call _ -> {
+            case Expression.Sum _, Expression.Named _, Expression.Call _, Expression.OnSide _ -> {
                 String part = ExpressionPrinter.of(expression) + " is " + text(expression);
                 if (!parts.contains(part)) {
                     parts.add(part);

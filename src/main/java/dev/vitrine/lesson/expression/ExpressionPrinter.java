@@ -24,6 +24,8 @@ public final class ExpressionPrinter {
                             Expression.Operator operator,
                             Expression right) ->
                     of(left) + " " + operator.sign + " " + of(right);
+            case Expression.OnSide(boolean isRight, Expression what) ->
+                    (isRight ? "right(" : "left(") + of(what) + ")";
             case Expression.Not(Expression what) -> "not " + part(what);
             case Expression.And(List<Expression> all) ->
                     all.stream().map(ExpressionPrinter::part).collect(Collectors.joining(" and "));

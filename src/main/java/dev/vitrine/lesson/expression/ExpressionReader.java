@@ -224,7 +224,9 @@ public final class ExpressionReader {
             throw wrong(start, "found " + found + ", expected a number, a name or a function");
         }
         if (take("(")) {
-            return readCall(start, word);
+            return word.equals("left") || word.equals("right")
+                    ? readSide(start, word)
+                    : readCall(start, word);
         }
         if (word.equals("none")) {
             return new Expression.Constant(Value.of(Value.NONE), Value.Type.NUMBER);
@@ -234,6 +236,15 @@ public final class ExpressionReader {
             throw unknownName(start, word);
         }
         return new Expression.Named(word, type);
+    }
+
+    private Expression readSide(int start, String word) {
+        if (!symbols.hasSides()) {
+            throw wrong(start, word + "() needs a lesson with \"sideBySide\"");
+        }
+        Expression inside = nested(start, this::readCondition);
+        expect(")");
+        return new Expression.OnSide(word.equals("right"), inside);
     }
 
     private LessonFileException unknownName(int where, String word) {

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 /// @param transactionalIds the transactional ids of the clients
 /// @param lets the names from `let` so far, in the order of the steps
 /// @param hasProgram whether the lesson is an exercise
+/// @param hasSides whether the lesson has two clusters
 public record SymbolTable(
         SortedSet<Integer> nodes,
         int controllers,
@@ -33,7 +34,8 @@ public record SymbolTable(
         Set<String> keys,
         Set<String> transactionalIds,
         Map<String, Value.Type> lets,
-        boolean hasProgram) {
+        boolean hasProgram,
+        boolean hasSides) {
     public static SymbolTable of(int brokers, int controllers) {
         return new SymbolTable(
                 IntStream.rangeClosed(1, brokers + controllers)
@@ -47,6 +49,7 @@ public record SymbolTable(
                 new LinkedHashSet<>(),
                 new LinkedHashSet<>(),
                 new LinkedHashMap<>(),
+                false,
                 false);
     }
 
@@ -62,7 +65,24 @@ public record SymbolTable(
                 keys,
                 transactionalIds,
                 lets,
-                true);
+                true,
+                hasSides);
+    }
+
+    /// The same names, in a lesson with two clusters or with one.
+    public SymbolTable withSides(boolean areTwo) {
+        return new SymbolTable(
+                nodes,
+                controllers,
+                partitions,
+                producers,
+                consumers,
+                groups,
+                keys,
+                transactionalIds,
+                lets,
+                hasProgram,
+                areTwo);
     }
 
     /// The same names, in a table that changes independently.
@@ -77,7 +97,8 @@ public record SymbolTable(
                 new LinkedHashSet<>(keys),
                 new LinkedHashSet<>(transactionalIds),
                 new LinkedHashMap<>(lets),
-                hasProgram);
+                hasProgram,
+                hasSides);
     }
 
     /// The number of brokers.

@@ -71,7 +71,8 @@ public final class LessonReader {
         SchemaFields topology = fields.part("topology");
         int brokers = topology.integer("brokers");
         int controllers = topology.integerUpTo("controllers", ActionSchema.BROKERS_MAX - brokers);
-        SymbolTable symbols = SymbolTable.of(brokers, controllers);
+        SymbolTable symbols =
+                SymbolTable.of(brokers, controllers).withSides(fields.has("sideBySide"));
         return new LessonReader(
                         name, fields.has("exercise") ? symbols.withProgram() : symbols, warnings)
                 .lesson(fields);
@@ -104,21 +105,24 @@ public final class LessonReader {
                     fields.numberedParts(
                             "chapters", (each, number) -> chapter(each, number, number == last));
         }
-        return new Lesson(
-                JsonFile.withoutSuffix(source),
-                fields.text("title"),
-                fields.text("summary"),
-                fields.text("watchFor"),
-                fields.text("level"),
-                fields.texts("tags"),
-                TimingPreset.called(fields.text("timings")),
-                topology,
-                chapters,
-                fields.integer("minutes"),
-                fields.has("knows") ? StepReader.terms(fields, "knows") : null,
-                challenge,
-                exercise,
-                fields.parts("measures", steps::measure));
+        Lesson read =
+                new Lesson(
+                        JsonFile.withoutSuffix(source),
+                        fields.text("title"),
+                        fields.text("summary"),
+                        fields.text("watchFor"),
+                        fields.text("level"),
+                        fields.texts("tags"),
+                        TimingPreset.called(fields.text("timings")),
+                        topology,
+                        chapters,
+                        fields.integer("minutes"),
+                        fields.has("knows") ? StepReader.terms(fields, "knows") : null,
+                        challenge,
+                        exercise,
+                        fields.parts("measures", steps::measure),
+                        null);
+        return SideBySideFields.read(fields, read);
     }
 
     private Topology topology(SchemaFields fields) {

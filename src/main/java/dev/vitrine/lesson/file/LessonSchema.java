@@ -395,6 +395,20 @@ public final class LessonSchema {
                     required("value", NUMBER, "The number. It is taken at the end of the lesson."),
                     field("unit", new Prose(), "The unit of the number, such as ms or bytes."));
 
+    private static final ObjectSchema SIDE_BY_SIDE =
+            object(
+                    "sideBySide",
+                    "two clusters side by side",
+                    required(
+                            "setting",
+                            new Text(),
+                            "The setting that differs: a client, a topic or brokers, and then its"
+                                    + " name, as in shop acks."),
+                    required("left", new Text(), "Its value in the left cluster, as a text."),
+                    required("right", new Text(), "Its value in the right cluster, as a text."),
+                    field("leftTitle", new Prose(), "A few words above the left cluster."),
+                    field("rightTitle", new Prose(), "A few words above the right cluster."));
+
     private static final Kind TIMINGS =
             new OneOf(Stream.of(TimingPreset.values()).map(TimingPreset::word).toList())
                     .orElse(TimingPreset.CLASSROOM.word());
@@ -448,6 +462,10 @@ public final class LessonSchema {
                             "topology",
                             new Part(TOPOLOGY),
                             "The cluster and the clients at the start of the lesson."),
+                    field(
+                            "sideBySide",
+                            new Part(SIDE_BY_SIDE),
+                            "Plays the chapters on two clusters that differ in one setting."),
                     field(
                             "measures",
                             new Items(new Part(MEASURE), 1, MEASURES_MAX),

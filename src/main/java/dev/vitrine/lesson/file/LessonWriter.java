@@ -21,6 +21,7 @@ import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.Trial;
@@ -74,6 +75,10 @@ public final class LessonWriter {
             write(json.part("challenge"), lesson.challenge(), lesson.chapters().getFirst());
         }
         json.parts("measures", lesson.measures(), LessonWriter::write);
+        SideBySide sides = lesson.sideBySide();
+        if (sides != null) {
+            SideBySideFields.write(json.part("sideBySide"), sides);
+        }
         markUnknownTopics(json.node());
         return json.text();
     }

@@ -17,6 +17,8 @@ import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.Workload;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Runs actions on a cluster and its clients. They come from the steps of a lesson, the buttons of
 /// the window and the lines that `serve` reads. There is no other way to run an action, so the
@@ -68,6 +71,9 @@ public final class ActionExecutor {
                         "there is no program: vitrine test runs an exercise with yours");
             };
 
+    /// Null unless each action also reaches a second cluster.
+    private volatile @Nullable BothSides sides;
+
     /// @param timings the default settings of consumers
     public ActionExecutor(Cluster cluster, Workload workload, TimingPreset timings) {
         this.cluster = cluster;
@@ -87,6 +93,17 @@ public final class ActionExecutor {
     /// Says who runs the actions on the student's program. Until then they are rejected.
     public void setProgram(Consumer<Action.OfProgram> program) {
         this.program = program;
+    }
+
+    /// From now on each action also reaches a second cluster. The log has it once, as it was given.
+    ///
+    /// @param onLeft changes an action for this cluster, like `onRight` for the other
+    public void runAlsoOn(
+            ActionExecutor right, UnaryOperator<Action> onLeft, UnaryOperator<Action> onRight) {
+        sides =
+                new BothSides(
+                        action -> begin(onLeft.apply(action)),
+                        action -> right.begin(onRight.apply(action)));
     }
 
     /// Runs the actions that are commands of Kafka.
@@ -178,7 +195,8 @@ public final class ActionExecutor {
 
     private CompletableFuture<Void> begunAndLogged(Action action, boolean scripted) {
         long atMs = cluster.clock().nowMs();
-        CompletableFuture<Void> effect = begin(action);
+        BothSides both = sides;
+        CompletableFuture<Void> effect = both == null ? begin(action) : both.begin(action);
         actionLog.add(new ActionLog.Done(atMs, action, scripted));
         return effect;
     }

@@ -24,6 +24,8 @@ import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.sides.SideHistory;
+import dev.vitrine.ui.sides.SidesLayout;
 import dev.vitrine.ui.stage.ReceivedRecords;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.RecordFlow;
@@ -80,6 +82,9 @@ public final class LessonLayout {
     private final FontMeasure measure = new FontMeasure();
     private final ReferenceLights lights;
     private @Nullable LessonPacing pacing;
+
+    /// Null for a lesson with one cluster.
+    private @Nullable SidesLayout sides;
 
     /// Null unless a diagnosis hides the stage.
     private @Nullable DiagnosisDesk desk;
@@ -202,6 +207,38 @@ public final class LessonLayout {
     public void setRecords(RecordContents contents, ReceivedRecords received) {
         layout.setContents(contents);
         layout.setReceived(received);
+    }
+
+    /// Shows a second cluster beside the first, until [#showOneCluster].
+    ///
+    /// @param contents the records of the second cluster, like `received`
+    public void showSides(SideHistory history, RecordContents contents, ReceivedRecords received) {
+        sides = new SidesLayout(layout, history, contents, received);
+        stage.setSource(sides);
+        view.setSides(true);
+    }
+
+    void showOneCluster() {
+        if (sides != null) {
+            sides = null;
+            flow().setRight(null);
+            stage.setSource(layout);
+            view.setSides(false);
+        }
+    }
+
+    /// Shows a state of the second cluster.
+    public void showRight(Snapshot next) {
+        if (sides != null) {
+            sides.showRight(next);
+            stage.redraw();
+        }
+    }
+
+    private boolean showsRecords(Snapshot next, double width, double height) {
+        return sides == null
+                ? layout.showsRecords(next, width, height, measure)
+                : sides.showsRecords(next, width, height, measure);
     }
 
     public LessonView view() {
@@ -395,7 +432,7 @@ public final class LessonLayout {
         if (desk != null) {
             desk.show(next);
         } else if (isShown()) {
-            view.setRoom((width, height) -> layout.showsRecords(next, width, height, measure));
+            view.setRoom((width, height) -> showsRecords(next, width, height));
             stage.show(next, atMs);
             view.show(next, atMs);
             if (!isPast) {
@@ -432,7 +469,9 @@ public final class LessonLayout {
             if (desk != null) {
                 desk.frame(pulseMs);
             }
-            ShortCause.Sentence said = hidesCluster() ? null : cause.shown(frameMs);
+            // A cause is about one cluster.
+            ShortCause.Sentence said =
+                    hidesCluster() || sides != null ? null : cause.shown(frameMs);
             // The sentence would cover the buttons.
             view.showCause(said == null || layout.hasButtonsBelow() ? "" : say(said.text()));
             if (said != null) {

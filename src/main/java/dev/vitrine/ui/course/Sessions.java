@@ -190,6 +190,7 @@ public final class Sessions {
         replace(
                 hub -> Session.open(setup, timings, data, hub),
                 null,
+                null,
                 started -> {
                     if (data == null) {
                         keepScript(started, topology, null);
@@ -278,16 +279,19 @@ public final class Sessions {
             @Nullable Origin origin,
             BiFunction<Session, LessonPlay, Audience> audience) {
         lessonModel.begin(lesson.title(), List.of());
+        EventHub rightHub = new EventHub();
         ClusterSetup ports = choice.setup();
         replace(
-                hub -> Session.open(lesson, timings, ports, hub),
+                hub -> Session.open(lesson, timings, ports, hub, rightHub),
                 origin,
+                lesson.sideBySide() == null ? null : rightHub,
                 started -> {
                     keepScript(started, lesson.topology(), lesson);
                     if (origin == null) {
                         started.cluster().clock().setSlowdown(options.slowdown());
                     }
                     LessonLayout shows = Objects.requireNonNull(lessonLayout);
+                    new RightFollower(shows, current).follow(started.player().orElseThrow(), view);
                     LessonPlay begun =
                             new LessonPlay(
                                     lesson,
@@ -325,6 +329,8 @@ public final class Sessions {
         } else if (script != null && script.lesson() != null && script.lesson().isChallenge()) {
             notifications.info(
                     say("A challenge can't be forked. Go back to the lesson and start over."));
+        } else if (view.right() != null) {
+            notifications.info(say("Two clusters side by side can't be forked."));
         } else if (script == null) {
             notifications.error(
                     say("You can only fork a run that started with a new cluster in this window."));
@@ -374,6 +380,7 @@ public final class Sessions {
         replace(
                 hub -> Session.open(replay.lesson(), script.timings(), ports, hub),
                 origin,
+                null,
                 started -> {
                     keepScript(started, script.topology(), null);
                     started.play(
@@ -419,11 +426,18 @@ public final class Sessions {
     /// on.
     ///
     /// @param origin the fork that starts this run; null for none
+    /// @param rightHub gets the events of a second cluster; null for none
     private void replace(
-            Function<EventHub, Session> open, @Nullable Origin origin, Consumer<Session> then) {
+            Function<EventHub, Session> open,
+            @Nullable Origin origin,
+            @Nullable EventHub rightHub,
+            Consumer<Session> then) {
         EventHub hub = new EventHub();
         int mine = leave();
         view.attach(hub, origin);
+        if (rightHub != null) {
+            view.attachRight(rightHub);
+        }
         if (origin == null) {
             notifications.progressEnded();
         }
@@ -458,6 +472,9 @@ public final class Sessions {
     /// @return the number of the next request
     private int leave() {
         current.replace(null);
+        if (lessonLayout != null) {
+            lessonLayout.showOneCluster();
+        }
         bar.ports(PortOffer.NONE);
         changes = null;
         if (play != null) {

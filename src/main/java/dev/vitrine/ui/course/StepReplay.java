@@ -6,6 +6,7 @@ import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.stage.RecordFlow;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// Shows the recorded moments of one step. The cluster stores, copies and answers a record within
 /// milliseconds, so a place in the replay is a time of the picture: the [RecordFlow] gets all
@@ -22,6 +23,7 @@ final class StepReplay {
 
     private final RunSpan span;
     private final List<RecordedMoment> moments;
+    private final List<RecordedMoment> onRight;
     private final RunView view;
     private final RecordFlow flow;
 
@@ -36,9 +38,27 @@ final class StepReplay {
     /// How many moments the flow has got.
     private int taken;
 
-    StepReplay(RunSpan span, List<RecordedMoment> moments, RunView view, RecordFlow flow) {
+    /// The moments of a span.
+    ///
+    /// @param right those of a second cluster, at the same times; empty for none
+    record Moments(List<RecordedMoment> left, List<RecordedMoment> right) {
+        /// @return completes on the JavaFX thread
+        static CompletableFuture<Moments> read(RunSpan span, RunView view) {
+            RunView second = view.right();
+            return view.travel()
+                    .read(span)
+                    .thenCombine(
+                            second == null
+                                    ? CompletableFuture.completedFuture(List.<RecordedMoment>of())
+                                    : second.travel().read(span.onRight()),
+                            Moments::new);
+        }
+    }
+
+    StepReplay(RunSpan span, Moments both, RunView view, RecordFlow flow) {
+        this.onRight = both.right();
         this.span = span;
-        this.moments = moments;
+        this.moments = both.left();
         this.view = view;
         this.flow = flow;
     }
@@ -68,14 +88,22 @@ final class StepReplay {
         takeUpTo(atMs);
         long sinceMs = Math.clamp(Math.round((atMs - LEAD_MS) / stretch), 0, span.lengthMs());
         RunSpan.Mark near = taken == 1 ? span.from() : span.to();
-        view.showPast(moments.get(taken - 1), near.faults(), span.from().ms() + sinceMs);
+        show(taken - 1, near, span.from().ms() + sinceMs);
         return Math.min(1, (double) atMs / lengthMs);
     }
 
     /// Shows the last moment, with all records at rest.
     void showResult() {
         flow.reset();
-        view.showPast(moments.getLast(), span.to().faults(), span.to().ms());
+        show(moments.size() - 1, span.to(), span.to().ms());
+    }
+
+    private void show(int moment, RunSpan.Mark near, long nowMs) {
+        RunView second = view.right();
+        if (second != null) {
+            second.showPast(onRight.get(moment), near.faults(), nowMs);
+        }
+        view.showPast(moments.get(moment), near.faults(), nowMs);
     }
 
     private void begin(long frameMs) {
@@ -88,6 +116,10 @@ final class StepReplay {
     private void takeUpTo(long atMs) {
         for (; taken < moments.size() && timeOf(taken) <= atMs; taken++) {
             flow.at(moments.get(taken).snapshot(), beganMs + timeOf(taken));
+            RecordFlow second = flow.right();
+            if (second != null) {
+                second.at(onRight.get(taken).snapshot(), beganMs + timeOf(taken));
+            }
         }
     }
 

@@ -222,7 +222,7 @@ public final class StepReview {
         int mine = ++reads;
         isReading = isWhole;
         Futures.whenDone(
-                view.travel().read(span),
+                StepReplay.Moments.read(span, view),
                 (moments, failure) -> {
                     if (mine != reads) {
                         return;

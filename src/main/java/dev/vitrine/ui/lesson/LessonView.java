@@ -352,6 +352,11 @@ public final class LessonView extends BorderPane {
         stage.setRoom(needed);
     }
 
+    /// @param areTwo whether the stage shows two clusters
+    public void setSides(boolean areTwo) {
+        stage.setSides(areTwo);
+    }
+
     /// Shows a snapshot in the other picture.
     public void show(Snapshot snapshot, long nowMs) {
         if (hasPicture) {

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.lesson;
 
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.sides.SidesLayout;
 
 import javafx.scene.layout.Region;
 import javafx.scene.transform.Scale;
@@ -21,6 +22,7 @@ final class ScaledDrawing extends Region {
     private final Scale scale = new Scale(1, 1);
     private double resolution = 1;
     private double scaleMin = 1;
+    private boolean hasSides;
 
     ScaledDrawing(DrawingView drawing) {
         this.drawing = drawing;
@@ -35,6 +37,12 @@ final class ScaledDrawing extends Region {
         requestLayout();
     }
 
+    /// @param areTwo whether the drawing has two clusters, which need more room
+    void setSides(boolean areTwo) {
+        hasSides = areTwo;
+        requestLayout();
+    }
+
     /// What the drawing needs for its present content.
     void setRoom(LessonView.Room needed) {
         room = needed;
@@ -46,8 +54,10 @@ final class ScaledDrawing extends Region {
     /// As large as fits. Where [#scaleMin] asks for more, large letters must not cost what the
     /// drawing would show with smaller ones.
     private double times() {
+        double width = hasSides ? SidesLayout.WIDTH : WIDTH;
+        double height = hasSides ? SidesLayout.HEIGHT : HEIGHT;
         double fitting =
-                Math.clamp(Math.min(getWidth() / WIDTH, getHeight() / HEIGHT), 1, SCALE_MAX);
+                Math.clamp(Math.min(getWidth() / width, getHeight() / height), 1, SCALE_MAX);
         if (fitting >= scaleMin || !hasRoom(fitting)) {
             return Math.max(fitting, scaleMin);
         }

@@ -21,7 +21,25 @@ public record RunSpan(Mark from, Mark to) {
     ///
     /// @param events how many events were recorded
     /// @param faults the lasting faults that were active, which a recording does not have
-    public record Mark(long ms, long events, List<Fault> faults) {}
+    /// @param rightEvents how many of a second cluster were recorded; 0 for none
+    public record Mark(long ms, long events, List<Fault> faults, long rightEvents) {
+        public Mark(long ms, long events, List<Fault> faults) {
+            this(ms, events, faults, 0);
+        }
+
+        Mark with(Mark right) {
+            return new Mark(ms, events, faults, right.events);
+        }
+
+        private Mark onRight() {
+            return new Mark(ms, rightEvents, faults, events);
+        }
+    }
+
+    /// The same span in the recording of the second cluster. It has as many moments.
+    public RunSpan onRight() {
+        return new RunSpan(from.onRight(), to.onRight());
+    }
 
     public long lengthMs() {
         return to.ms() - from.ms();

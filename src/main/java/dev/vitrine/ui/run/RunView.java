@@ -17,8 +17,10 @@ import dev.vitrine.ui.flow.FlowLayout;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.RunSlider;
 import dev.vitrine.ui.panel.TimeBar;
+import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.view.logs.StageRecords;
+import dev.vitrine.workload.ReceivedRecord;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,14 +63,21 @@ public final class RunView implements AutoCloseable {
     private final DrawingView stage = new DrawingView(layout);
     private final TimeTravel travel;
     private final Pulse pulse;
+    private final Commands commands;
+    private final StageRecords records;
     private @Nullable Listener listener;
+
+    /// Reads the second cluster of a lesson; null until a lesson has one.
+    private @Nullable RunView right;
+
+    private boolean hasRight;
 
     /// @param commands reads logs and computes past moments in the background
     public RunView(Commands commands) {
         travel = new TimeTravel(commands, this::changeRun);
         pulse = new Pulse(this::show, this::frame, travel, this::tick);
-        StageRecords records =
-                new StageRecords(new ShownLogs(travel::data, commands::ask), System::nanoTime);
+        this.commands = commands;
+        records = new StageRecords(new ShownLogs(travel::data, commands::ask), System::nanoTime);
         layout.setContents(records);
         flow.setContents(records);
         stage.selectionProperty().bindBidirectional(model.selectionProperty());
@@ -127,7 +136,42 @@ public final class RunView implements AutoCloseable {
     ///
     /// @param origin the fork that starts this run; null for none
     public void attach(EventHub hub, Branch.@Nullable Origin origin) {
+        dropRight();
         pulse.attach(hub, origin);
+    }
+
+    /// Also follows a second cluster with the same time, until another run is shown. Call it after
+    /// [#attach].
+    public void attachRight(EventHub hub) {
+        RunView second = right == null ? new RunView(commands) : right;
+        right = second;
+        hasRight = true;
+        second.attach(hub, null);
+        second.start();
+    }
+
+    private void dropRight() {
+        if (right != null && hasRight) {
+            // Releases its recording.
+            right.attach(new EventHub(), null);
+            right.stop();
+        }
+        hasRight = false;
+    }
+
+    /// The view of the second cluster; null for none.
+    public @Nullable RunView right() {
+        return hasRight ? right : null;
+    }
+
+    /// The records of the shown moment.
+    public RecordContents records() {
+        return records;
+    }
+
+    /// What a consumer had received at the shown moment.
+    public List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
+        return travel.received(consumer, count, recordsMax);
     }
 
     /// Shows the live run of the attached hub, before any of its clients starts. Or shows a
@@ -140,6 +184,7 @@ public final class RunView implements AutoCloseable {
                 pulse.follow(live.cluster().clock());
             }
             case RecordedRun _ -> {
+                dropRight();
                 pulse.detach();
                 model.begin(Map.of());
             }
@@ -162,7 +207,10 @@ public final class RunView implements AutoCloseable {
     /// its recording is full.
     public Optional<RunSpan.Mark> mark() {
         pulse.catchUp();
-        return travel.mark();
+        RunView second = right();
+        return second == null
+                ? travel.mark()
+                : travel.mark().flatMap(own -> second.mark().map(own::with));
     }
 
     /// Shows a moment from [TimeTravel#read] at once.
@@ -176,6 +224,10 @@ public final class RunView implements AutoCloseable {
 
     /// Shows the present of the running run at once.
     public void showPresent() {
+        RunView second = right();
+        if (second != null) {
+            second.showPresent();
+        }
         travel.goLive();
         show(now(), travel.mark().map(RunSpan.Mark::ms).orElse(now().atMs()));
     }
@@ -232,6 +284,9 @@ public final class RunView implements AutoCloseable {
 
     /// Ends the updates.
     public void stop() {
+        if (right != null) {
+            right.stop();
+        }
         pulse.stop();
         pulse.detach();
     }
@@ -242,5 +297,8 @@ public final class RunView implements AutoCloseable {
     public void close() {
         stop();
         travel.close();
+        if (right != null) {
+            right.close();
+        }
     }
 }

@@ -14,6 +14,7 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.live.PortInUseException;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
+import dev.vitrine.player.RightSide;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.LiveRun;
@@ -51,6 +52,10 @@ public final class Session implements AutoCloseable {
     private final Cluster cluster;
     private final Workload workload;
     private final Auditor auditor;
+
+    /// Null unless a lesson has a second cluster.
+    private final @Nullable Auditor rightAuditor;
+
     private String remark;
     private boolean hasOtherPorts;
     private @Nullable SessionThread thread;
@@ -63,6 +68,8 @@ public final class Session implements AutoCloseable {
         cluster.keepFrames(true);
         this.workload = run.workload();
         this.auditor = run.startAuditor();
+        RightSide right = player == null ? null : player.right();
+        this.rightAuditor = right == null ? null : right.run().startAuditor();
         this.remark =
                 cluster.notices().stream().map(Session::sentence).collect(Collectors.joining(" "));
     }
@@ -72,10 +79,20 @@ public final class Session implements AutoCloseable {
     /// @param ports the system chooses others when they are taken
     public static Session open(
             Lesson lesson, TimingPreset timings, ClusterSetup ports, EventHub hub) {
+        return open(lesson, timings, ports, hub, new EventHub());
+    }
+
+    /// @param rightHub gets the events of the second cluster, if the lesson has one
+    public static Session open(
+            Lesson lesson,
+            TimingPreset timings,
+            ClusterSetup ports,
+            EventHub hub,
+            EventHub rightHub) {
         return onFreePorts(
                 ports,
                 free -> {
-                    Player player = Player.open(lesson, timings, hub, free::putPortsInto);
+                    Player player = Player.open(lesson, timings, hub, rightHub, free::putPortsInto);
                     return new Session(player.run(), player);
                 });
     }
@@ -303,6 +320,13 @@ public final class Session implements AutoCloseable {
         auditor.observe(snapshot);
     }
 
+    /// The same for the second cluster of a lesson.
+    public void observeRight(Snapshot snapshot) {
+        if (rightAuditor != null) {
+            rightAuditor.observe(snapshot);
+        }
+    }
+
     /// Searches all logs again for lost and duplicate records.
     void audit() {
         auditor.auditAll();
@@ -321,6 +345,9 @@ public final class Session implements AutoCloseable {
         }
         // First, because the lesson may wait for the end of an audit.
         auditor.close();
+        if (rightAuditor != null) {
+            rightAuditor.close();
+        }
         if (begun != null) {
             begun.close();
         }

@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Shows each effect after its cause. In the cluster a record is sent, stored, copied and
@@ -119,8 +120,31 @@ public final class RecordFlow {
     /// The broker that the student has just killed; -1 for none.
     private int killed = -1;
 
+    /// The flow of a second cluster; null for none.
+    private @Nullable RecordFlow right;
+
+    /// Lets the flow of a second cluster keep this one's pace. It gets its own snapshots.
+    ///
+    /// @param other null for none
+    public void setRight(@Nullable RecordFlow other) {
+        right = other;
+        setSlowdown(times);
+    }
+
+    public @Nullable RecordFlow right() {
+        return right;
+    }
+
+    private void onRight(Consumer<RecordFlow> action) {
+        RecordFlow other = right;
+        if (other != null) {
+            action.accept(other);
+        }
+    }
+
     /// Forgets everything. The next snapshot is shown as it is.
     public void reset() {
+        onRight(RecordFlow::reset);
         ends.clear();
         highWatermarks.clear();
         acknowledged.clear();
@@ -137,10 +161,12 @@ public final class RecordFlow {
     /// so that nothing travels over its broken lines.
     public void catchUpWhenDown(int node) {
         killed = node;
+        onRight(other -> other.catchUpWhenDown(node));
     }
 
     /// Follows the next new record slowly from its producer to the acknowledgement.
     public void followNextRecord() {
+        onRight(RecordFlow::followNextRecord);
         follows = true;
         followed = null;
     }
@@ -148,6 +174,7 @@ public final class RecordFlow {
     /// @param times how many times longer everything is on its way: 2 at half speed
     public void setSlowdown(double times) {
         this.times = times;
+        onRight(other -> other.setSlowdown(times));
     }
 
     /// The records that are on their way now.
@@ -157,7 +184,7 @@ public final class RecordFlow {
 
     /// When everything that has happened so far will be shown.
     public long settledAtMs() {
-        long last = Long.MIN_VALUE;
+        long last = right == null ? Long.MIN_VALUE : right.settledAtMs();
         for (Map<?, Track> tracks : List.of(ends, highWatermarks, acknowledged, consumed)) {
             for (Track track : tracks.values()) {
                 last = Math.max(last, track.lastAtMs());

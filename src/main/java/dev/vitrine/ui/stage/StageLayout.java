@@ -18,6 +18,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -46,6 +47,8 @@ public final class StageLayout implements DrawingSource {
     private long drawnContents;
     private boolean isWaiting;
     private boolean isCompact;
+    private boolean isFrozen;
+    private Snapshot drawnSnapshot = Snapshot.EMPTY;
     private @Nullable ZoomLevel chosen;
     private Runnable onZoom = () -> {};
     private @Nullable Predicate<DrawnElement> onPress;
@@ -156,9 +159,24 @@ public final class StageLayout implements DrawingSource {
         forget();
     }
 
+    /// Takes the options and the needs of the stage beside this one.
+    public void followOptions(StageLayout other) {
+        if (!options.equals(other.options) || !Objects.equals(needs, other.needs)) {
+            setOptions(other.options);
+            setNeeds(other.needs);
+        }
+        setFrozen(other.isFrozen);
+    }
+
+    /// The state in the newest drawing. In a lesson it may be behind the cluster.
+    public Snapshot drawnSnapshot() {
+        return drawnSnapshot;
+    }
+
     /// @param isFrozen whether the pulse's time stands still. A movement would never end then, so a
     ///   new layout is shown at once
     public void setFrozen(boolean isFrozen) {
+        this.isFrozen = isFrozen;
         motion.setOff(isFrozen);
     }
 
@@ -227,6 +245,7 @@ public final class StageLayout implements DrawingSource {
     }
 
     private Drawing drawNow(DrawingInput input, TextMeasure measure) {
+        drawnSnapshot = input.snapshot();
         isWaiting = contents.ask();
         if (contents.version() != drawnContents) {
             forget();

@@ -8,12 +8,16 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Player;
+import dev.vitrine.player.RightSide;
 import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.sides.SideHistory;
+import dev.vitrine.ui.sides.SidesLayout;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.stage.StepNeeds;
@@ -32,6 +36,9 @@ public final class LessonStage {
     private final Lesson lesson;
     private final StillSnapshots snapshots;
     private final StageLayout layout = new StageLayout();
+
+    /// Null for a lesson with one cluster.
+    private final @Nullable SidesLayout sides;
 
     /// Null for all labels.
     private final @Nullable Set<Term> terms;
@@ -55,6 +62,15 @@ public final class LessonStage {
         }
         layout.setContents(StillRecords.of(player.run()));
         layout.setReceived(player.run().workload().history()::newest);
+        RightSide side = player.right();
+        this.sides =
+                side == null
+                        ? null
+                        : new SidesLayout(
+                                layout,
+                                SideHistory.follow(lesson, side),
+                                StillRecords.of(side.run()),
+                                side.run().workload().history()::newest);
     }
 
     /// A step has begun. Its terms are explained from now on.
@@ -113,15 +129,20 @@ public final class LessonStage {
                 new DrawingInput(
                         snapshot,
                         StillSnapshots.laterMs(snapshot),
-                        width,
-                        height,
+                        sides == null ? width : Math.max(width, SidesLayout.WIDTH),
+                        sides == null ? height : height + SidesLayout.AROUND,
                         0,
                         selected,
                         palette);
         FontMeasure measure = new FontMeasure();
-        Drawing drawn = layout.draw(input, measure);
+        DrawingSource source = layout;
+        if (sides != null) {
+            sides.showRight(snapshots.onRight());
+            source = sides;
+        }
+        Drawing drawn = source.draw(input, measure);
         for (int again = 1; again < StillRecords.DRAWINGS_MAX; again++) {
-            Drawing next = layout.draw(input, measure);
+            Drawing next = source.draw(input, measure);
             if (next.equals(drawn)) {
                 return next;
             }

@@ -110,7 +110,10 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
         boolean wasPaused = clock.isPaused();
         clock.pause();
         try {
-            HeadlessDrawing.run(() -> window.show(shown, varies));
+            HeadlessDrawing.run(() -> {
+                window.showRight(snapshots.onRight());
+                window.show(shown, varies);
+            });
             lookAt(name, window);
         } finally {
             if (!wasPaused) {

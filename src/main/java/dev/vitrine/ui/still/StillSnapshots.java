@@ -4,6 +4,7 @@ import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.challenge.Activity;
 import dev.vitrine.live.DilatableClock;
 import dev.vitrine.player.Player;
+import dev.vitrine.player.RightSide;
 import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -13,8 +14,11 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.Workload;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +48,11 @@ final class StillSnapshots {
     private final Workload workload;
     private final Activity activity;
 
+    /// Those of a second cluster; null for none.
+    private final @Nullable StillSnapshots right;
+
+    private volatile Snapshot onRight = Snapshot.EMPTY;
+
     /// The clients of the lesson, in the order in which they first came. Guarded by this object,
     /// like the fields below.
     private final Map<String, ClientView> clients = new LinkedHashMap<>();
@@ -53,10 +62,17 @@ final class StillSnapshots {
 
     /// @param feed has all events of the player's cluster
     StillSnapshots(Player player, SnapshotFeed feed) {
+        this(player, player.run(), feed, player.right());
+    }
+
+    private StillSnapshots(
+            Player player, LiveRun run, SnapshotFeed feed, @Nullable RightSide side) {
         this.player = player;
-        this.clock = player.run().cluster().clock();
-        this.workload = player.run().workload();
-        this.activity = new Activity(player.run().cluster(), workload, player.run().timings());
+        this.right =
+                side == null ? null : new StillSnapshots(player, side.run(), side.feed(), null);
+        this.clock = run.cluster().clock();
+        this.workload = run.workload();
+        this.activity = new Activity(run.cluster(), workload, run.timings());
         this.feed = feed;
         feed.add(this::take);
     }
@@ -89,6 +105,9 @@ final class StillSnapshots {
     ///
     /// @param varies from [#varies]; then the picture shows work in progress, without a wait
     Snapshot next(boolean varies) {
+        if (right != null) {
+            onRight = right.next(varies);
+        }
         long endMs = clock.nowMs() + WAIT_MS_MAX / clock.slowdown();
         Snapshot now = feed.now();
         try {
@@ -101,6 +120,11 @@ final class StillSnapshots {
             Thread.currentThread().interrupt();
         }
         return withAllClients(now);
+    }
+
+    /// The state of the second cluster that belongs to the last [#next]; empty for none.
+    Snapshot onRight() {
+        return onRight;
     }
 
     private boolean isAtRest(Snapshot now) {

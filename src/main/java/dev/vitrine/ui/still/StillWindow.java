@@ -4,6 +4,7 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.player.Player;
+import dev.vitrine.player.RightSide;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.text.Texts;
@@ -18,6 +19,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.sides.SideHistory;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.workload.ConsumerHistory;
@@ -51,6 +53,14 @@ final class StillWindow implements AutoCloseable {
         model().glossaryProperty().set(library.glossary());
         contents = StillRecords.of(player.run());
         history = player.run().workload().history();
+        RightSide side = player.right();
+        if (side != null) {
+            window.layout()
+                    .showSides(
+                            SideHistory.follow(player.lesson(), side),
+                            StillRecords.of(side.run()),
+                            side.run().workload().history()::newest);
+        }
         window.layout().open();
         if (format.isLecture()) {
             window.showAsOnProjector();
@@ -65,6 +75,11 @@ final class StillWindow implements AutoCloseable {
     void follow(ViewDirective.Resolved directive) {
         window.layout().follow(directive);
         window.layout().view().showPicture(null, false);
+    }
+
+    /// The state of a second cluster, for the next [#show].
+    void showRight(Snapshot snapshot) {
+        window.layout().showRight(snapshot);
     }
 
     /// @param varies whether the stage differs from run to run

@@ -611,7 +611,8 @@ final class ExpressionEvaluatorTest {
                         Set.of("alice"),
                         Set.of("bank"),
                         Map.of("old", Value.Type.NUMBER),
-                        true);
+                        true,
+                        false);
         return ExpressionReader.any("test", new Json.Str(new Json.At(1, 1), text), symbols);
     }
 

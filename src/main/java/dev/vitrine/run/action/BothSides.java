@@ -1,0 +1,53 @@
+package dev.vitrine.run.action;
+
+import dev.vitrine.fault.Fault;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.live.ClusterException;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+
+/// Begins an action on two clusters at the same time.
+record BothSides(
+        Function<Action, CompletableFuture<Void>> left,
+        Function<Action, CompletableFuture<Void>> right) {
+    /// @return completes when the action has taken effect on both
+    /// @throws RuntimeException that of the left cluster, or else a [ClusterException] for the
+    ///   right one. The other cluster has got the action nevertheless
+    CompletableFuture<Void> begin(Action action) {
+        if (isOnlyLeft(action)) {
+            return left.apply(action);
+        }
+        FutureTask<CompletableFuture<Void>> onRight = new FutureTask<>(() -> right.apply(action));
+        Thread thread = Thread.ofPlatform().daemon().name("right-action").start(onRight);
+        try {
+            CompletableFuture<Void> onLeft;
+            try {
+                onLeft = left.apply(action);
+            } finally {
+                thread.join();
+            }
+            return CompletableFuture.allOf(onLeft, onRight.get());
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new ClusterException("in the right cluster: " + cause.getMessage(), cause);
+        } catch (InterruptedException e) {
+            thread.interrupt();
+            Thread.currentThread().interrupt();
+            throw new ClusterException("interrupted while waiting for the right cluster", e);
+        }
+    }
+
+    /// Both clusters have one time, and the number of a frame means something only in one of them.
+    private static boolean isOnlyLeft(Action action) {
+        if (action instanceof Action.Break(var template)) {
+            Fault fault = template.fault();
+            return fault instanceof Fault.DeliverFrame
+                    || fault instanceof Fault.SwallowFrame
+                    || fault instanceof Fault.DelayFrame;
+        }
+        return action instanceof Action.Time;
+    }
+}

@@ -1,0 +1,188 @@
+package dev.vitrine.ui.sides;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.SettingChange;
+import dev.vitrine.lesson.SideBySide;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawingSource;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.stage.ReceivedRecords;
+import dev.vitrine.ui.stage.RecordContents;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.List;
+
+/// Draws two stages side by side, each below its setting, and below both what differs. The input
+/// has the left cluster. The ids of the right stage's elements begin with `right-`.
+public final class SidesLayout implements DrawingSource {
+    /// The size at which both stages have room, in pixels at 100 %.
+    public static final double WIDTH = 1_280;
+
+    public static final double HEIGHT = 500;
+
+    /// The headings also use the free room at the top of a stage.
+    private static final double HEADING = 20;
+
+    private static final double MARGIN = 16;
+
+    /// The height that the stages cannot use.
+    public static final double AROUND = HEADING + DifferenceStrip.HEIGHT;
+
+    /// The clusters report their counts at different moments. So the table waits until the counts
+    /// have not changed for a while, in the pulse's time.
+    private static final long QUIET_MS = 400;
+
+    private static final long WAIT_MS_MAX = 1_500;
+
+    private final StageLayout left;
+    private final StageLayout right = new StageLayout();
+    private final SideHistory history;
+    private Snapshot onRight = Snapshot.EMPTY;
+    private Differences shown = new Differences(List.of(), List.of());
+    private Differences newest = shown;
+    private long changedAtMs;
+    private long waitsSinceMs;
+
+    /// @param left the right stage gets its options
+    /// @param contents the records of the right cluster, like `received`
+    public SidesLayout(
+            StageLayout left,
+            SideHistory history,
+            RecordContents contents,
+            ReceivedRecords received) {
+        this.left = left;
+        this.history = history;
+        right.setContents(contents);
+        right.setReceived(received);
+        left.flow().setRight(right.flow());
+    }
+
+    /// The state of the right cluster for the next drawings.
+    public void showRight(Snapshot snapshot) {
+        onRight = snapshot;
+    }
+
+    @Override
+    public String id() {
+        return "sides";
+    }
+
+    @Override
+    public String describe(Snapshot snapshot) {
+        SideBySide sides = history.sides();
+        return say(
+                "Two clusters: %s on the left, %s on the right",
+                DifferenceStrip.text(sides.left()), DifferenceStrip.text(sides.right()));
+    }
+
+    @Override
+    public boolean isMoving() {
+        return left.isMoving() || right.isMoving() || !shown.equals(newest);
+    }
+
+    /// As [StageLayout#showsRecords], for both stages.
+    public boolean showsRecords(
+            Snapshot snapshot, double width, double height, TextMeasure measure) {
+        right.followOptions(left);
+        double half = Math.floor(width / 2);
+        return width >= WIDTH
+                && left.showsRecords(snapshot, half, height - AROUND, measure)
+                && right.showsRecords(onRight, half, height - AROUND, measure);
+    }
+
+    @Override
+    public Drawing draw(DrawingInput input, TextMeasure measure) {
+        right.followOptions(left);
+        double half = Math.floor(input.width() / 2);
+        DrawingInput one =
+                new DrawingInput(
+                        input.snapshot(),
+                        Math.max(input.nowMs(), onRight.atMs()),
+                        half,
+                        Math.max(0, input.height() - AROUND),
+                        input.travelMs(),
+                        input.selection(),
+                        input.highlight(),
+                        input.pointedOut(),
+                        input.palette(),
+                        input.frameMs());
+        Drawing first = left.draw(one, measure);
+        Drawing second = right.draw(one.with(onRight), measure);
+        compare(input);
+
+        DrawingBuilder drawing = new DrawingBuilder(measure);
+        new Shift(0, HEADING).copy(first, "", drawing);
+        new Shift(half, HEADING).copy(second, "right-", drawing);
+        double bottom = HEADING + Math.max(one.height(), Math.max(first.height(), second.height()));
+        SideBySide sides = history.sides();
+        heading(drawing, MARGIN, half, sides.leftTitle(), sides.left());
+        heading(drawing, half + MARGIN, half, sides.rightTitle(), sides.right());
+        drawing.add(new Shape.Line(half, 0, half, bottom, 1, Tint.of(Ink.CARD_BORDER)));
+        new DifferenceStrip(drawing, new Box(0, bottom, input.width(), DifferenceStrip.HEIGHT))
+                .draw(
+                        sides,
+                        shown,
+                        history.actionsBefore(input.nowMs()),
+                        history.partedAtMs(input.nowMs(), !shown.different().isEmpty()));
+        return drawing.drawing(input.width(), bottom + DifferenceStrip.HEIGHT);
+    }
+
+    /// Compares what the stages show, which may be behind the clusters.
+    private void compare(DrawingInput input) {
+        Differences now = history.between(left.drawnSnapshot(), right.drawnSnapshot());
+        long frameMs = input.frameMs();
+        if (shown.equals(newest)) {
+            waitsSinceMs = frameMs;
+        }
+        if (!now.equals(newest)) {
+            newest = now;
+            changedAtMs = frameMs;
+        }
+        if (input.isStill()
+                || frameMs - changedAtMs >= QUIET_MS
+                || frameMs - waitsSinceMs >= WAIT_MS_MAX) {
+            shown = now;
+        }
+    }
+
+    private static void heading(
+            DrawingBuilder drawing, double x, double width, String title, SettingChange change) {
+        Tint ground = Tint.of(Ink.STAGE);
+        double y = 18;
+        double end =
+                title.isEmpty()
+                        ? x
+                        : drawing.label(
+                                        x,
+                                        y,
+                                        drawing.fit(title, width / 2, TextStyle.HEADING),
+                                        TextStyle.HEADING,
+                                        Ink.TEXT,
+                                        ground)
+                                + 10;
+        String text =
+                drawing.fit(
+                        DifferenceStrip.text(change),
+                        x + width - end - 3 * MARGIN,
+                        TextStyle.MONO_LARGE);
+        drawing.badge(
+                end,
+                y,
+                22,
+                text,
+                TextStyle.MONO_LARGE,
+                Ink.TEXT,
+                Tint.of(Ink.CARD),
+                Tint.of(Ink.ACCENT),
+                Shape.Dash.SOLID);
+    }
+}
