@@ -11,6 +11,7 @@ public enum Sign {
     OFFSETS("the numbers below the records of a log"),
     LEADER("the word that marks a leader"),
     TOOK_OVER("the words at a leader while the broker that usually leads is down"),
+    HANDOVER("the words at a leader: whether the former one handed over, or left a gap"),
     FOLLOWER("the word that marks a follower"),
     ISR("the frame around the in-sync replicas, or the marks on them"),
     COPY_LINE("the line from a leader to a follower"),
@@ -72,7 +73,8 @@ public enum Sign {
     REMAINDER("how a producer computes the partition of each key"),
     MOVED("the word at a record whose key was in another partition before"),
     NOTHING_MOVED("the words at an empty partition that old records do not move there"),
-    KEY_ORDER("which record of a key in several partitions a group read first"),
+    SHARE("how many of its topic's records a partition got"),
+    KEY_ORDER("which record a group read first: of a key in several partitions, or of those named"),
     TABLE("the last value that a consumer has read for each key"),
     REPARTITION_TOPIC(
             "the repartition topic of a Kafka Streams program, which replaces the brokers"),

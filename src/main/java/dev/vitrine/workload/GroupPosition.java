@@ -13,10 +13,12 @@ public record GroupPosition(List<Read> reads, long knownFrom) {
     ///
     /// @param id null when no producer of this run sent it
     /// @param isLate whether the group had read a later record with the same key before
-    public record Read(String consumer, long offset, @Nullable RecordId id, boolean isLate) {
+    /// @param sequence how many reads the ledger had before, of all consumers and partitions
+    public record Read(
+            String consumer, long offset, @Nullable RecordId id, boolean isLate, long sequence) {
         /// In the order of its key.
         public Read(String consumer, long offset, @Nullable RecordId id) {
-            this(consumer, offset, id, false);
+            this(consumer, offset, id, false, 0);
         }
     }
 

@@ -41,6 +41,7 @@ public final class LedgerState implements Copyable {
     private final UnconfirmedRecords sightings = new UnconfirmedRecords();
     private final Map<String, Reads> reads = new TreeMap<>();
     private final Map<Reader, LatestReads> positions = new HashMap<>();
+    private long allReads;
 
     /// The highest number of a record that was read.
     private final Map<Line, Long> newest = new HashMap<>();
@@ -176,7 +177,11 @@ public final class LedgerState implements Copyable {
                         .computeIfAbsent(new Reader(whose, place), _ -> new LatestReads())
                         .add(
                                 new GroupPosition.Read(
-                                        entry.consumer(), entry.offset(), id, isLateOfKey));
+                                        entry.consumer(),
+                                        entry.offset(),
+                                        id,
+                                        isLateOfKey,
+                                        allReads++));
         if (id == null || fate == null) {
             mine.foreign++;
             return;

@@ -277,6 +277,10 @@ public final class NodesFold implements Copyable {
         return Message.of(view == null || view.broker() ? "broker %s" : "controller %s", node);
     }
 
+    @Nullable NodeView node(int id) {
+        return nodes.get(id);
+    }
+
     public List<NodeView> view() {
         if (changed) {
             view = List.copyOf(nodes.values());

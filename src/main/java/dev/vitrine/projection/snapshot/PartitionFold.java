@@ -2,6 +2,9 @@ package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.PartitionPast.FormerLeader;
+import dev.vitrine.projection.snapshot.Snapshot.NodeState;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -65,13 +68,15 @@ final class PartitionFold implements Copyable {
         return partitionEpoch != UNKNOWN && leader != event.leader();
     }
 
-    void changed(Event.PartitionChanged event, ActivityLog activity) {
+    /// @param leading the node that has led until now; null for none
+    void changed(Event.PartitionChanged event, @Nullable NodeView leading, ActivityLog activity) {
         if (partitionEpoch != UNKNOWN && !TopicsFold.isInternal(id.topic())) {
             emit(event, activity);
         }
         if (isLedByAnother(event)) {
             int next = event.leader();
-            past = past.afterElection(next >= 0 && !isr.contains(next) && !elr.contains(next));
+            boolean isUnclean = next >= 0 && !isr.contains(next) && !elr.contains(next);
+            past = past.afterElection(isUnclean, former(leading));
         }
         past =
                 past.afterLeavingIsr(
@@ -86,6 +91,13 @@ final class PartitionFold implements Copyable {
         leaderEpoch = event.leaderEpoch();
         partitionEpoch = event.partitionEpoch();
         recordsLost();
+    }
+
+    private static @Nullable FormerLeader former(@Nullable NodeView node) {
+        if (node == null || (node.isUp() && node.state() != NodeState.STOPPING)) {
+            return null;
+        }
+        return new FormerLeader(node.id(), node.isUp());
     }
 
     void isrProposed(Event.IsrProposed event) {

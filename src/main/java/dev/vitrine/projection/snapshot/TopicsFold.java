@@ -174,7 +174,7 @@ public final class TopicsFold implements Copyable {
         if (partition.isLedByAnother(event) && !topic.isInternal()) {
             leaderChanges++;
         }
-        partition.changed(event, activity);
+        partition.changed(event, nodes.node(partition.leader()), activity);
         touch(topic, partition);
     }
 

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.PartitionPast.FormerLeader;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -44,6 +45,10 @@ record ElectionWords(Replication replication, int node) {
             String text = say("elected although not in sync");
             words.add(new Word(Sign.UNCLEAN_LEADER, text, say("unclean"), Ink.WARNING_TEXT, true));
         }
+        FormerLeader former = partition.past().formerLeader();
+        if (leads && former != null && replication.isNamed(Sign.HANDOVER, node)) {
+            words.add(handover(former));
+        }
         if (cameBackEmpty() && replication.isNamed(Sign.EMPTY_DISK, node)) {
             String text = say("came back with an empty disk");
             words.add(new Word(Sign.EMPTY_DISK, text, say("came empty"), Ink.DANGER_TEXT, leads));
@@ -60,6 +65,15 @@ record ElectionWords(Replication replication, int node) {
                             true));
         }
         return words;
+    }
+
+    private static Word handover(FormerLeader former) {
+        if (former.hasHandedOver()) {
+            String text = say("no gap: broker %s handed over first", former.node());
+            return new Word(Sign.HANDOVER, text, say("no gap"), Ink.GOOD_TEXT, true);
+        }
+        String text = say("after a gap: broker %s did not hand over", former.node());
+        return new Word(Sign.HANDOVER, text, say("after a gap"), Ink.DANGER_TEXT, true);
     }
 
     private boolean cameBackEmpty() {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Writes words at the records of a key that is in several partitions: where the key has moved, and
-/// in which order a group has read its records.
+/// in which order a group has read its records, or records with different keys that a text names.
 record KeyWords(SignLines lines, StageContent content, RecordContents contents) {
     private static final double GAP = 16;
 
@@ -66,7 +66,7 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
         if (word == null || record == null) {
             return;
         }
-        List<RecordFate> all = new KeyedRecords(content, contents).withKeyOf(record);
+        List<RecordFate> all = new KeyedRecords(content, contents).comparedWith(record);
         String key = RecordText.onCell(Objects.requireNonNull(cell.record()));
         boolean isNewest = all.getLast().equals(record);
         String group = reader.group().name();
@@ -78,6 +78,9 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
             fate = nextReader(reader.group());
         }
         String which = isNewest ? say("%s's newer one", key) : say("%s's older one", key);
+        if (all.stream().anyMatch(each -> !Objects.equals(each.key(), record.key()))) {
+            which = isNewest ? say("sent last") : say("sent earlier");
+        }
         String text = fate.isEmpty() ? which : which + ": " + fate;
         DrawingBuilder drawing = lines.drawing();
         Box cells = lines.track().box();
@@ -104,7 +107,9 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
     private RecordWords.@Nullable Word order(Cell cell, ReaderMarks.Reader reader) {
         RecordFate record = wanted(Sign.KEY_ORDER, cell);
         List<RecordFate> all =
-                record == null ? List.of() : new KeyedRecords(content, contents).withKeyOf(record);
+                record == null
+                        ? List.of()
+                        : new KeyedRecords(content, contents).comparedWith(record);
         if (record == null
                 || all.stream().allMatch(each -> each.partition() == record.partition())) {
             return null;
@@ -127,8 +132,9 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
         boolean hasOvertaken =
                 read(group, all.getLast()) != null
                         && all.stream()
-                                .map(each -> read(group, each))
-                                .anyMatch(read -> read == null || read.isLate());
+                                .anyMatch(each ->
+                                        read(group, each) == null
+                                                || isLate(group, each, all.getLast()));
         return hasOvertaken ? say("read first") : "";
     }
 
@@ -137,7 +143,15 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
         if (read == null) {
             return read(group, newest) == null ? "" : say("still waits");
         }
-        return read.isLate() ? say("read later") : "";
+        return isLate(group, record, newest) ? say("read later") : "";
+    }
+
+    /// Whether the group has read a record after a newer one of its key, or after the newest.
+    private boolean isLate(String group, RecordFate record, RecordFate newest) {
+        Read read = read(group, record);
+        Read ofNewest = read(group, newest);
+        return read != null
+                && (read.isLate() || (ofNewest != null && ofNewest.sequence() < read.sequence()));
     }
 
     /// The group's first read of a record; null for none.

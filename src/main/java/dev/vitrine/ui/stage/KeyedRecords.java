@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.run.RecordRow;
@@ -38,6 +40,26 @@ record KeyedRecords(StageContent content, RecordContents contents) {
         RecordRow row = cell.record();
         RecordId id = row == null ? null : row.id();
         return id == null ? null : contents.fate(id);
+    }
+
+    /// The records whose order is compared with that of a record, itself included: those of its
+    /// key. If they are all in one partition, those that the step's texts name by their offsets.
+    List<RecordFate> comparedWith(RecordFate record) {
+        List<RecordFate> ofKey = withKeyOf(record);
+        StageOptions options = content.options();
+        if (ofKey.stream().anyMatch(each -> each.partition() != record.partition())
+                || options.references().stream()
+                        .anyMatch(
+                                each -> each.sign() == Sign.KEY_ORDER && each.offsets() == null)) {
+            return ofKey;
+        }
+        return of(record.id().producer()).stream()
+                .filter(each ->
+                        options.refersTo(
+                                Sign.KEY_ORDER,
+                                new TopicPartition(each.topic(), each.partition()),
+                                each.offset()))
+                .toList();
     }
 
     /// The records that a record's producer sent with the same key, itself included.

@@ -51,6 +51,7 @@ final class ReplicaWords {
         if (partition.leader() == node
                 && content.isUp(node)
                 && !content.isUp(partition.preferredLeader())
+                && !only.isNamed(Sign.HANDOVER, node)
                 && content.options().explains(Term.LEADER)
                 && !content.options().explains(Term.PREFERRED_LEADER)) {
             SignMeaning meaning = SignMeaning.of(Sign.TOOK_OVER, Ink.ACCENT, only.replica(node));

@@ -16,8 +16,9 @@ import dev.vitrine.ui.theme.Ink;
 
 import java.util.List;
 
-/// Says on the brokers' cards where a topic comes from, and what it lacks. These words would be
-/// true in many steps, so they appear only while a text refers to them.
+/// Says on the brokers' cards where a topic comes from, what it lacks, and how its records are
+/// spread. These words would be true in many steps, so they appear only while a text refers to
+/// them.
 record TopicWords(CardWords words) {
     void draw() {
         for (TopicView topic : content().topics()) {
@@ -76,6 +77,9 @@ record TopicWords(CardWords words) {
                     whole,
                     say("nobody reads “%s”", topic.name()));
         }
+        if (refersTo(Sign.SHARE, subject)) {
+            shares(topic);
+        }
         if (refersTo(Sign.ONLY_REPLICA, subject) && first.replicas().size() == 1) {
             if (content().isUp(first.preferredLeader())) {
                 String whole = say("the only replica of %s", first.id());
@@ -84,6 +88,24 @@ record TopicWords(CardWords words) {
                 String whole = say("the only replica: nobody can use %s", first.id());
                 write(first, Sign.ONLY_REPLICA, Ink.DANGER_TEXT, whole, say("only replica"));
             }
+        }
+    }
+
+    /// Warns at a partition that got clearly more records than all others together.
+    private void shares(TopicView topic) {
+        long all = topic.partitions().stream().mapToLong(PartitionView::logEnd).sum();
+        if (all <= 0) {
+            return;
+        }
+        for (PartitionView partition : topic.partitions()) {
+            long own = partition.logEnd();
+            boolean isHot = topic.partitions().size() > 1 && own > all - own + 1;
+            write(
+                    partition,
+                    Sign.SHARE,
+                    isHot ? Ink.DANGER_TEXT : Ink.ACCENT,
+                    say("got %s of %s {record|records}", own, all),
+                    own + "/" + all);
         }
     }
 

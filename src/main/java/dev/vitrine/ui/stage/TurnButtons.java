@@ -115,6 +115,8 @@ final class TurnButtons {
                     say("Set %s to %s", setting, value);
             case Action.Configure(var _, String setting, var _) ->
                     say("Set %s to its default", setting);
+            case Action.Break _ when fault(action) instanceof Fault.Stop(int node) ->
+                    say("Stop broker %s cleanly", node);
             case Action.AddBroker _ -> say("Add a broker");
             case Action.Command run -> say("Run the command %s", run.command().tool().script());
             case Action.SendRecord(var record) -> say("Send a record to %s", record.topic());

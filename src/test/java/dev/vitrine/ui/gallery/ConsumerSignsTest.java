@@ -10,7 +10,10 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Drawing;
@@ -88,6 +91,10 @@ class ConsumerSignsTest {
                 Stream.concat(Stream.of(sign), Stream.of(others))
                         .map(each -> new Reference("", "", "", true, "", each, List.of(), null))
                         .toList();
+        return texts(sign, references);
+    }
+
+    private List<String> texts(Sign sign, List<Reference> references) {
         DrawingInput input =
                 new DrawingInput(
                         script.snapshot(),
@@ -262,9 +269,50 @@ class ConsumerSignsTest {
         assertThat(texts(Sign.KEY_ORDER)).containsExactly("older", "newer");
     }
 
+    @Test
+    void recordsWithDifferentKeysAreComparedOnlyIfATextNamesThem() {
+        orders(2);
+        annReads(Map.of(), 0, 1);
+        send("orders", 0, 0, "Ann-0", "cake");
+        send("orders", 1, 0, "Ann-2", "no cake");
+
+        assertThat(texts(Sign.KEY_ORDER)).isEmpty();
+
+        List<Reference> both = List.of(firstRecordOf(0), firstRecordOf(1));
+        reads(1, 2, false, 0);
+        assertThat(texts(Sign.KEY_ORDER, both))
+                .containsExactly("older: still waits", "newer: read first");
+
+        reads(0, 1, false, 1);
+        assertThat(texts(Sign.KEY_ORDER, both))
+                .containsExactly("older: read later", "newer: read first");
+
+        reads(1, 2, false, 2);
+        assertThat(texts(Sign.KEY_ORDER, both)).containsExactly("older", "newer");
+    }
+
+    private static Reference firstRecordOf(int partition) {
+        Target log = new Target.OfThing(new Subject.OfPartition("orders", partition));
+        return new Reference("", "", "", true, "", Sign.KEY_ORDER, List.of(log), new Range(0, 1));
+    }
+
+    @Test
+    void eachPartitionSaysItsShareOfTheRecords() {
+        orders(2);
+        assertThat(texts(Sign.SHARE)).isEmpty();
+
+        script.grow("orders", 0, 1);
+        script.grow("orders", 1, 4);
+        assertThat(texts(Sign.SHARE)).containsExactly("got 1 of 5 records", "got 4 of 5 records");
+    }
+
     private void reads(int partition, long number, boolean isLate) {
+        reads(partition, number, isLate, 0);
+    }
+
+    private void reads(int partition, long number, boolean isLate, long sequence) {
         GroupPosition.Read read =
-                new GroupPosition.Read("ann", 0, new RecordId("shop", number), isLate);
+                new GroupPosition.Read("ann", 0, new RecordId("shop", number), isLate, sequence);
         records.positions.put(
                 new TopicPartition("orders", partition), new GroupPosition(List.of(read), 0));
     }

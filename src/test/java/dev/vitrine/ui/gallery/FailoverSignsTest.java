@@ -184,6 +184,34 @@ final class FailoverSignsTest {
     }
 
     @Test
+    void leaderThatStopsCleanlyHandsOverWithoutAGap() {
+        script.emit(new Event.NodeStopping(1, script.nowMs()));
+        script.partition("orders", 0, List.of(2, 3), 2);
+        script.end(1, Event.Ending.STOPPED);
+
+        assertThat(signs(Sign.HANDOVER))
+                .containsExactly("handover-2 no gap: broker 1 handed over first");
+    }
+
+    @Test
+    void killedLeaderLeavesAGap() {
+        script.end(1, Event.Ending.KILLED);
+        script.partition("orders", 0, List.of(2, 3), 2);
+
+        assertThat(signs(Sign.HANDOVER))
+                .containsExactly("handover-2 after a gap: broker 1 did not hand over");
+        isNamed = false;
+        assertThat(signs(Sign.HANDOVER)).isEmpty();
+    }
+
+    @Test
+    void leaderThatGoesOnRunningLeavesNoWordOnAGap() {
+        script.partition("orders", 0, List.of(1, 2, 3), 2);
+
+        assertThat(signs(Sign.HANDOVER)).isEmpty();
+    }
+
+    @Test
     void leaderFromTheIsrIsNotUnclean() {
         script.end(1, Event.Ending.KILLED);
         script.partition("orders", 0, List.of(2, 3), 2);
