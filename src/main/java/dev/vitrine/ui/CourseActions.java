@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.catalogue.CoursePage;
 import dev.vitrine.ui.course.LessonLayout;
@@ -29,6 +30,34 @@ record CourseActions(
     @Override
     public void open() {
         own.open();
+    }
+
+    @Override
+    public void openCourse() {
+        own.openCourse(this::switchTo);
+    }
+
+    @Override
+    public boolean isOwnCourse() {
+        return !lessons.library().courseId().isEmpty();
+    }
+
+    @Override
+    public void closeCourse() {
+        switchTo(lessons.library().withoutCourse());
+    }
+
+    /// Ends the current lesson or exercise, because it belongs to the course before.
+    private void switchTo(LessonLibrary other) {
+        if (lessons.isPlaying()) {
+            lessons.leaveAfter(() -> {
+                layout.explore();
+                lessons.setCourse(other);
+            });
+        } else {
+            exercises.leave();
+            lessons.setCourse(other);
+        }
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.text.Texts.say;
 
+import javafx.scene.control.MenuItem;
+import java.util.List;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.model.LessonModel;
@@ -18,20 +20,35 @@ record LanguageMenu(LessonModel model, Lessons lessons, LessonLayout layout) {
     void fill(MenuButton button) {
         button.getStyleClass().add("v-add");
         button.setGraphic(PanelIcon.LANGUAGE.node());
-        ToggleGroup group = new ToggleGroup();
-        for (String language : lessons.library().languages()) {
-            RadioMenuItem item = new RadioMenuItem(name(language));
-            item.setId("language-" + language);
-            item.setToggleGroup(group);
-            item.setOnAction(event -> choose(language));
-            model.languageProperty().subscribe(now -> item.setSelected(isChosen(language)));
-            button.getItems().add(item);
-        }
-        model.languageProperty()
-                .subscribe(now -> {
-                    button.setText(name(lessons.library().language()));
-                    button.setAccessibleText(say("Language: %s", button.getText()));
+        model.languageProperty().subscribe(now -> update(button));
+        // A teacher's course may have more languages.
+        lessons.catalogueProperty()
+                .subscribe((before, now) -> {
+                    if (before == null) {
+                        update(button);
+                    }
                 });
+    }
+
+    private void update(MenuButton button) {
+        List<String> languages = lessons.library().languages();
+        if (!languages.equals(button.getItems().stream().map(MenuItem::getUserData).toList())) {
+            ToggleGroup group = new ToggleGroup();
+            button.getItems().clear();
+            for (String language : languages) {
+                RadioMenuItem item = new RadioMenuItem(name(language));
+                item.setId("language-" + language);
+                item.setUserData(language);
+                item.setToggleGroup(group);
+                item.setOnAction(event -> choose(language));
+                button.getItems().add(item);
+            }
+        }
+        for (MenuItem each : button.getItems()) {
+            ((RadioMenuItem) each).setSelected(isChosen((String) each.getUserData()));
+        }
+        button.setText(name(lessons.library().language()));
+        button.setAccessibleText(say("Language: %s", button.getText()));
     }
 
     private boolean isChosen(String language) {

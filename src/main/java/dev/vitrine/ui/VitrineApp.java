@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.common.ScreenFit;
 import dev.vitrine.ui.common.WindowPreferences;
 
@@ -20,7 +19,7 @@ public final class VitrineApp extends Application {
                 new VitrineWindow(
                         WindowLauncher.opening(),
                         WindowPreferences.ofUser(),
-                        LessonLibrary.shipped(LessonLibrary.ofSystem()));
+                        WindowLauncher.library());
         window = opened;
         ScreenFit.onOpening(stage, Screen.getPrimary().getVisualBounds());
         opened.open(stage);

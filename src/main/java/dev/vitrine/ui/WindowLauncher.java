@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.ui.course.StartOptions;
 
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 public final class WindowLauncher {
     private static volatile StartOptions opening = StartOptions.ofFreePlay();
 
+    private static volatile @Nullable LessonLibrary course;
+
     private WindowLauncher() {}
 
     /// Opens the window with the first screen, or with all panels if the user left it so. The
@@ -24,6 +27,12 @@ public final class WindowLauncher {
     /// Opens the window with all panels and a new cluster of three brokers.
     public static void explore() {
         launch(StartOptions.ofFreePlay());
+    }
+
+    /// Opens the window with the page of a teacher's course.
+    public static void openCourse(LessonLibrary own) {
+        course = own;
+        open();
     }
 
     /// Opens the window with a run from a file.
@@ -46,6 +55,11 @@ public final class WindowLauncher {
     public static void launch(StartOptions with) {
         opening = with;
         Application.launch(VitrineApp.class);
+    }
+
+    static LessonLibrary library() {
+        LessonLibrary own = course;
+        return own == null ? LessonLibrary.shipped(LessonLibrary.ofSystem()) : own;
     }
 
     static StartOptions opening() {

@@ -259,6 +259,12 @@ public final class LessonLibrary {
         return files().stream().map(LessonLibrary::idOf).toList();
     }
 
+    /// The ids in the course that no file has.
+    public List<String> missing() {
+        List<String> there = ids();
+        return order().stream().filter(id -> !there.contains(id)).toList();
+    }
+
     /// The file of a lesson, by its id.
     public Optional<Path> find(String id) {
         int place = ids().indexOf(id);

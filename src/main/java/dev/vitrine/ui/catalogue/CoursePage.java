@@ -61,6 +61,14 @@ public final class CoursePage extends BorderPane {
         /// Adds one of the user's files to the course.
         void open();
 
+        /// Lists a teacher's course that the user chooses.
+        void openCourse();
+
+        boolean isOwnCourse();
+
+        /// Lists Vitrine's course again.
+        void closeCourse();
+
         void copy(Path lesson);
 
         /// Creates a lesson that shows what a step can do.

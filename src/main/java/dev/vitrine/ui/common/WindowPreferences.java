@@ -221,22 +221,6 @@ public final class WindowPreferences {
         return new StudentWork(course, kept, this::change);
     }
 
-    /// The folder or file of the teacher's course that was open last.
-    public Optional<Path> course() {
-        return Optional.of(kept.getProperty("course", ""))
-                .filter(path -> !path.isEmpty())
-                .map(Path::of);
-    }
-
-    /// @param source null for Vitrine's course
-    public void course(@Nullable Path source) {
-        if (source == null) {
-            change("course", all -> all.remove("course"));
-        } else {
-            set("course", source.toString());
-        }
-    }
-
     /// The command that the user has typed for an exercise; empty for none.
     ///
     /// @param exercise its id, or the path of the user's own file

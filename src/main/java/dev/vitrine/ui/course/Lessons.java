@@ -149,6 +149,19 @@ public final class Lessons {
         list();
     }
 
+    /// Lists another course, with its own progress. The current lesson counts no more.
+    public void setCourse(LessonLibrary course) {
+        String language = library.language();
+        library = course.in(course.languages().contains(language) ? language : LessonLibrary.ENGLISH);
+        playing = null;
+        catalogue.set(null);
+        begin();
+    }
+
+    public boolean isPlaying() {
+        return playing != null;
+    }
+
     /// Loads the window's texts in the lessons' language. If that file is invalid, shows the error
     /// and uses English.
     private void loadTexts() {
@@ -207,7 +220,7 @@ public final class Lessons {
     }
 
     public StudentWork work() {
-        return preferences.work();
+        return preferences.work(library.courseId());
     }
 
     /// The key of a lesson in the preferences.
@@ -227,14 +240,19 @@ public final class Lessons {
             add(parts, part.title(), part.about(), lessons);
         }
         add(parts, say("More lessons"), "", List.copyOf(left.values()));
-        LessonLibrary exercises = from.exercises();
-        List<Course.Part> about = course(exercises);
-        add(
-                parts,
-                about.isEmpty() ? say("Exercises") : about.getFirst().title(),
-                about.isEmpty() ? "" : about.getFirst().about(),
-                exercises.files().stream().map(file -> entry(exercises, terms, file)).toList());
-        List<Path> there = own.stream().filter(Files::isRegularFile).toList();
+        if (from.courseId().isEmpty()) {
+            LessonLibrary exercises = from.exercises();
+            List<Course.Part> about = course(exercises);
+            add(
+                    parts,
+                    about.isEmpty() ? say("Exercises") : about.getFirst().title(),
+                    about.isEmpty() ? "" : about.getFirst().about(),
+                    exercises.files().stream().map(file -> entry(exercises, terms, file)).toList());
+        } else if (!from.missing().isEmpty()) {
+            String ids = String.join(", ", from.missing());
+            Platform.runLater(() -> notifications.error(say("These lessons of the course are missing: %s", ids)));
+        }
+        List<Path> there = own.stream().filter(file -> Files.isRegularFile(file) && !from.has(file)).toList();
         add(
                 parts,
                 say("Your own"),
@@ -367,7 +385,7 @@ public final class Lessons {
             }
         }
         return new AnswerSheet(
-                "", "", null, firstAnswers(), finished, work().solutions(), exercises);
+                "", library.courseId(), null, firstAnswers(), finished, work().solutions(), exercises);
     }
 
     /// Deletes the stored answers, solutions and progress, because another student uses the

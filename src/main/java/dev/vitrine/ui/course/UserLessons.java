@@ -3,6 +3,9 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import java.util.function.Consumer;
+import dev.vitrine.lesson.file.OwnCourse;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.player.replay.LessonFromSession;
 import dev.vitrine.recording.Recording;
@@ -23,6 +26,7 @@ import java.util.function.Function;
 /// are never changed. All methods are for the JavaFX thread.
 public final class UserLessons {
     private static final ExtensionFilter LESSON = new ExtensionFilter(english("Lesson"), "*.json");
+    private static final ExtensionFilter COURSE = new ExtensionFilter(english("Course"), "*.zip", "*.json");
     private static final String LEVEL_OF_FREE_PLAY = "basics";
 
     private final Lessons lessons;
@@ -52,6 +56,15 @@ public final class UserLessons {
         Path file = files.toRead(LESSON);
         if (file != null) {
             lessons.open(file);
+        }
+    }
+
+    /// Reads a teacher's course that the user chooses.
+    public void openCourse(Consumer<LessonLibrary> then) {
+        Path source = files.toRead(COURSE);
+        if (source != null) {
+            LessonLibrary shipped = lessons.library().withoutCourse();
+            commands.ask(() -> OwnCourse.open(source, shipped), then);
         }
     }
 

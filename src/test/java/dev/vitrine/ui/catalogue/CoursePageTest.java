@@ -64,6 +64,21 @@ final class CoursePageTest {
         }
 
         @Override
+        public void openCourse() {
+            asked.add("open course");
+        }
+
+        @Override
+        public boolean isOwnCourse() {
+            return false;
+        }
+
+        @Override
+        public void closeCourse() {
+            asked.add("close course");
+        }
+
+        @Override
         public void copy(Path lesson) {
             asked.add("copy " + lesson);
         }
