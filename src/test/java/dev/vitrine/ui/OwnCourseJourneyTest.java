@@ -14,6 +14,7 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.ShownQuestion;
 
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Tag;
@@ -67,6 +68,10 @@ final class OwnCourseJourneyTest {
             open.startFromCourse("one");
             answer(open);
             open.means(saved);
+            Fx.on(() -> {
+                ((TextField) open.node("#student-name")).setText("Ann");
+                return true;
+            });
             open.click("#save-answers");
 
             Fx.on(() -> {
