@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 ///   null for none
 /// @param running whether the cluster continues while the step waits for the student
 /// @param varies whether the stage after the step differs from run to run
-/// @param introduces the terms that the step explains
+/// @param explains the terms that the step explains
 /// @param repeat the id of the lesson that teaches the answer to the step's question; empty for
 ///   none
 /// @param notes what only the speaker of a lecture reads; may be empty
@@ -32,7 +32,7 @@ public record Guidance(
         @Nullable ParsedExpression turnUntil,
         boolean running,
         boolean varies,
-        List<Term> introduces,
+        List<GlossaryTerm> explains,
         String repeat,
         String notes,
         String onPaper,
@@ -42,13 +42,13 @@ public record Guidance(
     public static final Guidance NONE = new Guidance("", false, List.of());
 
     public Guidance {
-        introduces = List.copyOf(introduces);
+        explains = List.copyOf(explains);
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
     /// For texts without values.
     public Guidance(String turn, boolean running, List<Term> introduces) {
-        this(turn, null, running, false, introduces, "", "", "", Map.of(), List.of(), Trial.NONE);
+        this(turn, null, running, false, List.<GlossaryTerm>copyOf(introduces), "", "", "", Map.of(), List.of(), Trial.NONE);
     }
 
     /// This guidance with the present values.
@@ -58,13 +58,18 @@ public record Guidance(
                 turnUntil,
                 running,
                 varies,
-                introduces,
+                explains,
                 repeat,
                 change.apply(notes),
                 change.apply(onPaper),
                 values,
                 references.stream().map(each -> each.withValues(change, facts)).toList(),
                 trial.withValues(change, facts));
+    }
+
+    /// The explained terms that the stage has labels for.
+    public List<Term> introduces() {
+        return explains.stream().filter(Term.class::isInstance).map(Term.class::cast).toList();
     }
 
     public boolean isStudentsTurn() {

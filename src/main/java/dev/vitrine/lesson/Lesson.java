@@ -394,6 +394,15 @@ public record Lesson(
     }
 
     /// The terms that its steps explain, in order.
+    public List<GlossaryTerm> explains() {
+        return chapters.stream()
+                .flatMap(chapter -> chapter.steps.stream())
+                .flatMap(step -> step.guidance.explains().stream())
+                .distinct()
+                .toList();
+    }
+
+    /// The explained terms that the stage has labels for, in order.
     public List<Term> introduces() {
         return chapters.stream()
                 .flatMap(chapter -> chapter.steps.stream())

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// A term of Kafka that lessons introduce. The stage shows a label only when the lesson has
 /// explained its term.
-public enum Term {
+public enum Term implements GlossaryTerm {
     BROKER("broker"),
     TOPIC("topic"),
     RECORD("record"),
@@ -73,6 +73,7 @@ public enum Term {
     }
 
     /// The term as a lesson file names it: `high watermark`.
+    @Override
     public String word() {
         return word;
     }

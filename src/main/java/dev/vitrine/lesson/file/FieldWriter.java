@@ -55,7 +55,7 @@ record FieldWriter(ObjectSchema schema, ObjectNode node) {
             case Kind.Whole whole -> value.asLong() == whole.defaultValue();
             case Kind.Number _ -> value.asDouble() == 0;
             case Kind.Bool _ -> !value.asBoolean();
-            case Kind.Text _, Kind.Prose _, Kind.Scalar _, Kind.Expressed _ ->
+            case Kind.Text _, Kind.Suggested _, Kind.Prose _, Kind.Scalar _, Kind.Expressed _ ->
                     value.asText().isEmpty();
             case Kind.Settings _, Kind.Names _, Kind.Items _, Kind.Part _ -> value.isEmpty();
         };

@@ -1,5 +1,9 @@
 package dev.vitrine.lesson.file;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Term;
@@ -9,8 +13,6 @@ import dev.vitrine.lesson.json.SpellingSuggestion;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,21 +33,21 @@ public final class Glossary {
 
     private static final String AFTER = "(?![\\p{L}\\p{N}_]|[.-][\\p{L}\\p{N}_])";
 
-    private final Map<Term, String> meanings;
-    private final Map<Term, List<String>> words;
-    private final Map<String, Term> terms = new HashMap<>();
+    private final Map<GlossaryTerm, String> meanings;
+    private final Map<GlossaryTerm, List<String>> words;
+    private final Map<String, GlossaryTerm> terms = new HashMap<>();
     private final Pattern pattern;
 
     /// A term in a text.
     ///
     /// @param to exclusive
-    public record Mention(Term term, int from, int to) {}
+    public record Mention(GlossaryTerm term, int from, int to) {}
 
     /// @param words of each term, its name first; a term without words is named as in lesson files
-    Glossary(Map<Term, String> meanings, Map<Term, List<String>> words) {
+    Glossary(Map<GlossaryTerm, String> meanings, Map<GlossaryTerm, List<String>> words) {
         this.meanings = meanings;
         this.words = words;
-        for (Term term : meanings.keySet()) {
+        for (GlossaryTerm term : meanings.keySet()) {
             for (String word : words.getOrDefault(term, List.of(term.word()))) {
                 terms.put(word, term);
                 terms.put(atStart(word), term);
@@ -70,25 +72,19 @@ public final class Glossary {
 
     /// Reads the words of a language.
     ///
+    /// @param explained the names in the glossary, which may have a teacher's own terms
     /// @throws LessonFileException if the file has a mistake
-    static Map<Term, List<String>> words(String source, String text) {
+    static Map<GlossaryTerm, List<String>> words(String source, String text, Collection<String> explained) {
         if (!(Json.parse(source, text) instanceof Json.Obj object)) {
             throw new IllegalStateException("what is parsed is an object");
         }
-        Map<Term, List<String>> words = new EnumMap<>(Term.class);
+        Map<GlossaryTerm, List<String>> words = new LinkedHashMap<>();
         object.fields()
                 .forEach((name, field) -> {
-                    Term term =
-                            Term.called(name)
-                                    .orElseThrow(() ->
-                                            new LessonFileException(
-                                                    source,
-                                                    field.nameAt(),
-                                                    "there is no term \""
-                                                            + name
-                                                            + "\""
-                                                            + SpellingSuggestion.hint(
-                                                                    name, Term.words())));
+                    GlossaryTerm term = GlossaryTerm.of(name);
+                    if (term instanceof GlossaryTerm.Own && !explained.contains(name)) {
+                        throw new LessonFileException(source, field.nameAt(), "there is no term \"" + name + "\"" + SpellingSuggestion.hint(name, Term.words()));
+                    }
                     words.put(term, list(source, field.value()));
                 });
         return words;
@@ -109,23 +105,23 @@ public final class Glossary {
     }
 
     /// Two sentences; empty if it is not explained.
-    public String meaning(Term term) {
+    public String meaning(GlossaryTerm term) {
         return meanings.getOrDefault(term, "");
     }
 
     /// The terms that are explained, in the order of the file.
-    public Set<Term> terms() {
+    public Set<GlossaryTerm> terms() {
         return meanings.keySet();
     }
 
     /// The term in this language: `Schlüssel`.
-    public String name(Term term) {
+    public String name(GlossaryTerm term) {
         return words.containsKey(term) ? words.get(term).getFirst() : term.word();
     }
 
     /// Whether a person who types this looks for the term: it is the beginning of one of its words,
     /// here or in English.
-    public boolean isFound(Term term, String typed) {
+    public boolean isFound(GlossaryTerm term, String typed) {
         Pattern wanted = Pattern.compile("(?iu)(?<![\\p{L}\\p{N}])" + Pattern.quote(typed.strip()));
         return Stream.concat(Stream.of(term.word()), words.getOrDefault(term, List.of()).stream())
                 .anyMatch(word -> wanted.matcher(word).find());
@@ -134,10 +130,10 @@ public final class Glossary {
     /// The first mention of each explained term, in order.
     public List<Mention> mentions(String text) {
         List<Mention> found = new ArrayList<>();
-        Set<Term> seen = EnumSet.noneOf(Term.class);
+        Set<GlossaryTerm> seen = new LinkedHashSet<>();
         Matcher matcher = pattern.matcher(text);
         while (matcher.find()) {
-            Term term = terms.get(matcher.group());
+            GlossaryTerm term = terms.get(matcher.group());
             if (term != null && seen.add(term)) {
                 found.add(new Mention(term, matcher.start(), matcher.end()));
             }
@@ -146,8 +142,8 @@ public final class Glossary {
     }
 
     /// The terms in the texts of a lesson.
-    public Set<Term> mentions(Lesson lesson) {
-        Set<Term> found = EnumSet.noneOf(Term.class);
+    public Set<GlossaryTerm> mentions(Lesson lesson) {
+        Set<GlossaryTerm> found = new LinkedHashSet<>();
         lesson.chapters().stream()
                 .flatMap(chapter -> chapter.steps().stream())
                 .flatMap(step -> {

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.json.Json;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -395,23 +395,26 @@ public final class LessonLibrary {
                 there.putAll(translation(file).texts());
             }
         }
-        Map<Term, String> meanings = new LinkedHashMap<>();
-        english.forEach((name, text) ->
-                Term.called(name)
-                        .ifPresent(term -> meanings.put(term, there.getOrDefault(text, text))));
-        return english.isEmpty() ? Glossary.NONE : new Glossary(meanings, words());
+        Map<GlossaryTerm, String> meanings = new LinkedHashMap<>();
+        english.forEach((name, text) -> {
+            if (!name.isBlank()) {
+                meanings.put(GlossaryTerm.of(name), there.getOrDefault(text, text));
+            }
+        });
+        return english.isEmpty() ? Glossary.NONE : new Glossary(meanings, words(english.keySet()));
     }
 
     /// A term that a language has no words for keeps the English ones.
-    private Map<Term, List<String>> words() {
-        Map<Term, List<String>> words = new EnumMap<>(Term.class);
+    private Map<GlossaryTerm, List<String>> words(Set<String> explained) {
+        BiFunction<String, String, Map<GlossaryTerm, List<String>>> reader = (source, text) -> Glossary.words(source, text, explained);
+        Map<GlossaryTerm, List<String>> words = new LinkedHashMap<>();
         List<Path> files = folders().stream().map(each -> each.resolve(WORDS)).toList();
         for (Path file : files) {
             if (Files.isRegularFile(file)) {
-                words.putAll(Glossary.words(WORDS, LessonReader.textOf(file)));
+                words.putAll(reader.apply(WORDS, LessonReader.textOf(file)));
             }
         }
-        files.forEach(file -> translated(file, Glossary::words).ifPresent(words::putAll));
+        files.forEach(file -> translated(file, reader).ifPresent(words::putAll));
         return words;
     }
 

@@ -256,9 +256,9 @@ public final class LessonSchema {
                                 + " only the texts. Default: false."),
                     field(
                             "introduces",
-                            TERMS,
+                            new Items(new Kind.Suggested(Term.words()), 0, Term.values().length),
                             "The terms that the step explains. From here on the picture shows"
-                                    + " their labels."),
+                                    + " their labels. A term of your own needs an entry in the glossary.json beside the lesson."),
                     field(
                             "repeat",
                             new Text(),

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Quantity;
@@ -57,7 +58,8 @@ public final class LessonValidator {
         }
         if (source.equals(LessonLibrary.WORDS)) {
             boolean isTranslation = LessonLibrary.isLanguage(folder);
-            int terms = Glossary.words(isTranslation ? translationName() : source, text).size();
+            Set<String> explained = explainedIn(isTranslation ? folder.resolveSibling("") : folder);
+            int terms = Glossary.words(isTranslation ? translationName() : source, text, explained).size();
             return "the words for " + Quantity.of(terms, "term");
         }
         if (LessonLibrary.isLanguage(folder) && source.equals(LessonLibrary.GLOSSARY)) {
@@ -103,6 +105,7 @@ public final class LessonValidator {
         Json json = Json.parse(source, text);
         Lesson read = LessonReader.read(source, json, warnings::add);
         warnings.addAll(LessonLinter.of(source, read, json));
+        checkOwnTerms(read, json);
         if (read.exercise() != null) {
             return "an exercise with %s, %s and %s"
                     .formatted(
@@ -133,6 +136,23 @@ public final class LessonValidator {
                         Quantity.of(read.chapters().size(), "chapter"),
                         Quantity.of(read.steps(), "step"),
                         Quantity.of(read.facts().size(), "fact"));
+    }
+
+    private void checkOwnTerms(Lesson lesson, Json json) {
+        for (GlossaryTerm term : lesson.explains()) {
+            if (term instanceof GlossaryTerm.Own(String word) && !explainedIn(folder()).contains(word)) {
+                String hint = SpellingSuggestion.to(word, Term.words()).map(near -> "; did you mean \"" + near + "\"?").orElse("");
+                warn(source, json.at(), "no glossary.json beside the lesson explains \"" + word + "\"" + hint);
+            }
+        }
+    }
+
+    /// The terms in the glossary of a folder; empty if it has none.
+    private static Set<String> explainedIn(Path folder) {
+        Path glossary = folder.resolve(LessonLibrary.GLOSSARY);
+        return Files.isRegularFile(glossary)
+                ? names(Json.parse(LessonLibrary.GLOSSARY, LessonReader.textOf(glossary))).keySet()
+                : Set.of();
     }
 
     /// The names of an object's fields, with their positions.
@@ -213,7 +233,7 @@ public final class LessonValidator {
         if (json instanceof Json.Obj object) {
             object.fields()
                     .forEach((term, field) -> {
-                        if (Term.called(term).isEmpty()) {
+                        if (isShipped() && Term.called(term).isEmpty()) {
                             String hint = SpellingSuggestion.hint(term, Term.words());
                             warn(
                                     source,

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -23,7 +24,6 @@ import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.Spot;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.Trial;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.Wait;
@@ -220,7 +220,7 @@ public final class LessonWriter {
         json.parts("tryWith", trial.controls(), LessonWriter::write);
         json.put("running", step.guidance().running());
         json.put("varies", step.guidance().varies());
-        json.put("introduces", words(step.guidance().introduces()));
+        json.put("introduces", words(step.guidance().explains()));
         json.put("repeat", step.guidance().repeat());
         json.put("notes", step.guidance().notes());
         json.put("onPaper", step.guidance().onPaper());
@@ -242,8 +242,8 @@ public final class LessonWriter {
         json.put("withinMs", control.withinMs());
     }
 
-    private static List<String> words(List<Term> terms) {
-        return terms.stream().map(Term::word).toList();
+    private static List<String> words(List<? extends GlossaryTerm> terms) {
+        return terms.stream().map(GlossaryTerm::word).toList();
     }
 
     private static void write(FieldWriter json, ViewDirective directive) {

@@ -23,6 +23,9 @@ public record ObjectSchema(String name, String text, List<Field> fields, List<St
         /// A text for students, which can be translated.
         record Prose() implements Kind {}
 
+        /// Any text. Editors suggest these.
+        record Suggested(List<String> words) implements Kind {}
+
         record OneOf(List<String> text, String defaultValue) implements Kind {
             OneOf(List<String> text) {
                 this(text, "");

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Control;
@@ -97,7 +98,7 @@ final class StepReader {
                         until,
                         fields.isTrue("running"),
                         fields.isTrue("varies"),
-                        terms(fields, "introduces"),
+                        fields.texts("introduces").stream().map(GlossaryTerm::of).toList(),
                         fields.text("repeat"),
                         fields.text("notes"),
                         fields.text("onPaper"),

@@ -3,7 +3,7 @@ package dev.vitrine.ui.catalogue;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -359,7 +359,7 @@ public final class CoursePage extends BorderPane {
         Glossary terms = model.glossaryProperty().get();
         FlowPane links = new FlowPane();
         links.getStyleClass().add("v-part-heading");
-        for (Term term : typed.isBlank() ? List.<Term>of() : terms.terms()) {
+        for (GlossaryTerm term : typed.isBlank() ? List.<GlossaryTerm>of() : terms.terms()) {
             if (terms.isFound(term, typed) && links.getChildren().size() < WORDS_MAX) {
                 Hyperlink link = new Hyperlink(say("What is “%s”?", terms.name(term)));
                 link.setId("look-up-" + term.name());

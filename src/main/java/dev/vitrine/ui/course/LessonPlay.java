@@ -2,6 +2,7 @@ package dev.vitrine.ui.course;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Diagnosis;
@@ -99,7 +100,7 @@ public final class LessonPlay implements Audience {
     /// The step that ended last. Only used on the player's thread, until the lesson has ended.
     private @Nullable Step last;
 
-    private final Set<Term> introduced = new LinkedHashSet<>();
+    private final Set<GlossaryTerm> introduced = new LinkedHashSet<>();
 
     /// Whether the window has left this lesson: later events are ignored. Only used on the JavaFX
     /// thread.
@@ -201,8 +202,8 @@ public final class LessonPlay implements Audience {
                         "Replaying the earlier chapters without questions. Then chapter %d begins.",
                         first.chapter()),
                 List.of());
-        first.before(lesson).forEach(step -> introduced.addAll(step.guidance().introduces()));
-        learn(introduced);
+        first.before(lesson).forEach(step -> introduced.addAll(step.guidance().explains()));
+        learn(first.before(lesson).stream().flatMap(step -> step.guidance().introduces().stream()).toList());
     }
 
     /// The stage shows the labels of these terms from now on.
@@ -239,7 +240,7 @@ public final class LessonPlay implements Audience {
         List<String> shown = asks ? List.of() : facts;
         runsOn = step.guidance().running();
         repeat = step.guidance().repeat();
-        introduced.addAll(step.guidance().introduces());
+        introduced.addAll(step.guidance().explains());
         int place = Integer.parseInt(number.substring(number.indexOf('.') + 1));
         int chapter = Integer.parseInt(number.substring(0, number.indexOf('.')));
         Step written = lesson.chapters().get(chapter - 1).steps().get(place - 1);

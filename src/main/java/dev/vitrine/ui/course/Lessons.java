@@ -2,9 +2,9 @@ package dev.vitrine.ui.course;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.Glossary;
@@ -297,8 +297,8 @@ public final class Lessons {
                     read.level(),
                     read.minutes(),
                     read.tags(),
-                    names(read.introduces(), terms),
-                    terms.mentions(read).stream().map(Term::word).toList(),
+                    names(read.explains(), terms),
+                    terms.mentions(read).stream().map(GlossaryTerm::word).toList(),
                     new Progress(0, read.chapters().size(), false),
                     "",
                     read.isExercise());
@@ -318,7 +318,7 @@ public final class Lessons {
     }
 
     /// In English and in the lesson's language.
-    private static List<String> names(List<Term> introduced, Glossary terms) {
+    private static List<String> names(List<GlossaryTerm> introduced, Glossary terms) {
         return introduced.stream()
                 .flatMap(term -> Stream.of(term.word(), terms.name(term)))
                 .distinct()

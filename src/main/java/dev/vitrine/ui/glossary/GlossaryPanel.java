@@ -3,6 +3,8 @@ package dev.vitrine.ui.glossary;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import java.util.HashSet;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.Glossary;
@@ -35,7 +37,6 @@ import java.nio.file.Path;
 import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +59,7 @@ public final class GlossaryPanel extends VBox {
     private final BooleanProperty open = new SimpleBooleanProperty(this, "open");
 
     /// The expanded term; null for the likeliest one.
-    private @Nullable Term chosen;
+    private @Nullable GlossaryTerm chosen;
 
     /// Whether the user has collapsed the expanded term.
     private boolean isCollapsed;
@@ -109,7 +110,7 @@ public final class GlossaryPanel extends VBox {
     }
 
     /// Shows the glossary at a term.
-    public void show(Term term) {
+    public void show(GlossaryTerm term) {
         search.clear();
         expand(term);
         open.set(true);
@@ -127,12 +128,12 @@ public final class GlossaryPanel extends VBox {
     }
 
     /// Shows the glossary at a term and moves the focus there, so that screen readers read it.
-    private void enter(Term term) {
+    private void enter(GlossaryTerm term) {
         show(term);
         focus(term);
     }
 
-    private void focus(Term term) {
+    private void focus(GlossaryTerm term) {
         Node name = column.lookup("#word-" + term.name());
         if (name != null) {
             name.requestFocus();
@@ -156,12 +157,12 @@ public final class GlossaryPanel extends VBox {
     /// @param id of the label with the text
     /// @param linked the terms that stay text, because something beside it links them; gets those
     ///   of this text
-    public LinkedText text(String words, String style, String id, Set<Term> linked) {
+    public LinkedText text(String words, String style, String id, Set<GlossaryTerm> linked) {
         return text(words, style, id, linked, model.references());
     }
 
     private LinkedText text(
-            String words, String style, String id, Set<Term> linked, ReferenceModel references) {
+            String words, String style, String id, Set<GlossaryTerm> linked, ReferenceModel references) {
         List<Mention> mentions =
                 glossary().mentions(words).stream()
                         .filter(mention -> linked.add(mention.term()))
@@ -169,6 +170,11 @@ public final class GlossaryPanel extends VBox {
         LinkedText text = new LinkedText(words, style, id, mentions, this::show, this::enter);
         text.mark(references);
         return text;
+    }
+
+    /// All terms that a text can link.
+    public Set<GlossaryTerm> allTerms() {
+        return new HashSet<>(glossary().terms());
     }
 
     /// @param factor window pixels per pixel of this panel
@@ -182,7 +188,7 @@ public final class GlossaryPanel extends VBox {
         return model.glossaryProperty().get();
     }
 
-    private void expand(@Nullable Term term) {
+    private void expand(@Nullable GlossaryTerm term) {
         chosen = term;
         isCollapsed = term == null;
         fill();
@@ -192,12 +198,12 @@ public final class GlossaryPanel extends VBox {
         if (!open.get()) {
             return;
         }
-        List<Term> terms = terms();
-        Term expanded =
+        List<GlossaryTerm> terms = terms();
+        GlossaryTerm expanded =
                 chosen != null ? chosen : terms.isEmpty() || isCollapsed ? null : likeliest(terms);
         List<Node> rows = new ArrayList<>();
-        for (Term term : terms) {
-            rows.add(term == expanded ? entry(term) : row(term, term));
+        for (GlossaryTerm term : terms) {
+            rows.add(term.equals(expanded) ? entry(term) : row(term, term));
         }
         if (rows.isEmpty()) {
             rows.add(PanelParts.text(say("The glossary does not have this word."), Styles.MUTED));
@@ -206,7 +212,7 @@ public final class GlossaryPanel extends VBox {
     }
 
     /// @param next the term that is expanded when the row is pressed; null for none
-    private Button row(Term term, @Nullable Term next) {
+    private Button row(GlossaryTerm term, @Nullable GlossaryTerm next) {
         Button row = PanelParts.button(glossary().name(term));
         row.setId("word-" + term.name());
         row.getStyleClass().add("v-word");
@@ -219,7 +225,7 @@ public final class GlossaryPanel extends VBox {
         return row;
     }
 
-    private VBox entry(Term term) {
+    private VBox entry(GlossaryTerm term) {
         String meaning = glossary().meaning(term);
         Button name = row(term, null);
         name.getStyleClass().add(Styles.STRONG);
@@ -227,17 +233,18 @@ public final class GlossaryPanel extends VBox {
         ReferenceModel references = new ReferenceModel();
         List<Reference> phrases = phrases(term, meaning);
         references.allProperty().set(phrases);
-        PictureView picture =
-                new PictureView(
-                        TermPicture.of(term),
+        VBox entry = new VBox(GAP, name);
+        if (term instanceof Term shown) {
+            entry.getChildren().add(new PictureView(TermPicture.of(shown),
                         stages,
                         theme,
                         resolution,
                         ink ->
                                 phrases.forEach(
-                                        each -> references.inksProperty().set(Map.of(each, ink))));
-        LinkedText text = text(meaning, Styles.MUTED, "meaning", EnumSet.of(term), references);
-        VBox entry = new VBox(GAP, name, text, picture);
+                                        each -> references.inksProperty().set(Map.of(each, ink)))));
+        }
+        LinkedText text = text(meaning, Styles.MUTED, "meaning", new HashSet<>(Set.of(term)), references);
+        entry.getChildren().add(1, text);
         entry.setId("entry");
         entry.getStyleClass().add("v-entry");
         Catalogue all = catalogue.getValue();
@@ -249,9 +256,9 @@ public final class GlossaryPanel extends VBox {
     }
 
     /// The term in its own meaning, if that has it. It gets the colour of the ring in the picture.
-    private List<Reference> phrases(Term term, String meaning) {
+    private List<Reference> phrases(GlossaryTerm term, String meaning) {
         return glossary().mentions(meaning).stream()
-                .filter(mention -> mention.term() == term)
+                .filter(mention -> mention.term().equals(term))
                 .map(at ->
                         new Reference(
                                 meaning.substring(0, at.from()),
@@ -280,7 +287,7 @@ public final class GlossaryPanel extends VBox {
     }
 
     /// The terms to list, in order.
-    private List<Term> terms() {
+    private List<GlossaryTerm> terms() {
         Collator alphabet = Collator.getInstance(model.languageProperty().get().locale());
         return glossary().terms().stream()
                 .filter(term -> glossary().isFound(term, search.getText()))
@@ -290,11 +297,11 @@ public final class GlossaryPanel extends VBox {
 
     /// What the user probably looks for: the term that begins with the typed letters, or without
     /// any the one that the lesson has explained last.
-    private Term likeliest(List<Term> listed) {
+    private GlossaryTerm likeliest(List<GlossaryTerm> listed) {
         String typed = search.getText().strip();
         Set<Term> explained = model.termsProperty().get();
-        List<Term> candidates =
-                typed.isEmpty() && explained != null ? List.copyOf(explained).reversed() : listed;
+        List<GlossaryTerm> candidates =
+                typed.isEmpty() && explained != null ? List.<GlossaryTerm>copyOf(explained).reversed() : listed;
         return candidates.stream()
                 .filter(listed::contains)
                 .filter(term ->

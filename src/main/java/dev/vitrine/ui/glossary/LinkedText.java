@@ -1,7 +1,7 @@
 package dev.vitrine.ui.glossary;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Reference;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.Glossary.Mention;
 import dev.vitrine.ui.model.ReferenceModel;
 import dev.vitrine.ui.panel.PanelParts;
@@ -50,8 +50,8 @@ public final class LinkedText extends Region {
             String style,
             String id,
             List<Mention> mentions,
-            Consumer<Term> open,
-            Consumer<Term> openByKey) {
+            Consumer<GlossaryTerm> open,
+            Consumer<GlossaryTerm> openByKey) {
         label = PanelParts.text(text, style);
         label.setId(id);
         getChildren().add(label);
@@ -89,7 +89,7 @@ public final class LinkedText extends Region {
         return path;
     }
 
-    private Node node(Link link, Consumer<Term> open, Consumer<Term> openByKey) {
+    private Node node(Link link, Consumer<GlossaryTerm> open, Consumer<GlossaryTerm> openByKey) {
         Mention mention = link.mention();
         Group node = new Group(link.line(), link.area());
         node.setManaged(false);

@@ -2,8 +2,8 @@ package dev.vitrine.ui.handout;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.ui.handout.PlayedStep.Asked;
 
@@ -131,13 +131,13 @@ public final class HandoutPage {
     }
 
     private void words() {
-        List<Term> terms =
-                lesson.introduces().stream()
+        List<GlossaryTerm> terms =
+                lesson.explains().stream()
                         .filter(term -> !glossary.meaning(term).isEmpty())
                         .toList();
         if (!terms.isEmpty()) {
             html.open("section").text("h2", say("New words")).open("dl");
-            for (Term term : terms) {
+            for (GlossaryTerm term : terms) {
                 html.open("div")
                         .text("dt", glossary.name(term))
                         .text("dd", glossary.meaning(term))

@@ -2,9 +2,10 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
+import java.util.HashSet;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.model.ChallengeModel;
@@ -25,7 +26,6 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -81,7 +81,7 @@ final class ChallengeStrip extends Strip {
             return;
         }
         State state = challenge.stateProperty().get();
-        Set<Term> linked = EnumSet.noneOf(Term.class);
+        Set<GlossaryTerm> linked = new HashSet<>();
         List<Node> parts = new ArrayList<>();
         parts.add(glossary.text(sentence(lesson, now, state), LessonStyles.GOAL, "goal", linked));
         if (!challenge.hasVerdict()) {
@@ -137,7 +137,7 @@ final class ChallengeStrip extends Strip {
         VBox words = new VBox(FOUND_GAP, PanelParts.text(result.text(), LessonStyles.FACT));
         if (!result.found().isEmpty()) {
             String id = "found-" + result.id().replace('.', '-');
-            Set<Term> unlinked = EnumSet.allOf(Term.class);
+            Set<GlossaryTerm> unlinked = glossary.allTerms();
             words.getChildren()
                     .add(glossary.text(result.found(), LessonStyles.WRONG, id, unlinked));
         }

@@ -2,8 +2,8 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
+import java.util.HashSet;
 import dev.vitrine.lesson.Diagnosis;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.Ending;
@@ -23,7 +23,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-import java.util.EnumSet;
 import java.util.List;
 
 /// The end of a lesson: what the student predicted, the new terms, the wrong answers once more,
@@ -119,7 +118,7 @@ final class EndingPage extends VBox {
                                     words,
                                     LessonStyles.HINT,
                                     "new-words",
-                                    EnumSet.noneOf(Term.class)));
+                                    new HashSet<>()));
         }
         if (!ending.missed().isEmpty()) {
             column.getChildren().add(PanelParts.text(say("Once more"), LessonStyles.QUESTION));

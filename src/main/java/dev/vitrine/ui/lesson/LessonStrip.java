@@ -3,7 +3,8 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.Term;
+import java.util.HashSet;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.player.Turn;
 import dev.vitrine.ui.console.StepOutput;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -28,7 +29,6 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -213,7 +213,7 @@ final class LessonStrip extends Strip {
     /// turn, or the sentence and the question.
     private List<Node> parts(@Nullable ShownQuestion asked, @Nullable Turn turn) {
         List<Node> parts = new ArrayList<>();
-        Set<Term> linked = EnumSet.noneOf(Term.class);
+        Set<GlossaryTerm> linked = new HashSet<>();
         String missing = model.missingProperty().get();
         if (!missing.isEmpty()) {
             parts.add(line(missing, LessonStyles.SENTENCE, "missing"));
@@ -293,7 +293,7 @@ final class LessonStrip extends Strip {
     /// The first screen: what to do, or what came of it, and what Vitrine is.
     private List<Node> parts(Welcome welcome, @Nullable Turn turn) {
         List<Node> parts = new ArrayList<>();
-        Set<Term> linked = EnumSet.noneOf(Term.class);
+        Set<GlossaryTerm> linked = new HashSet<>();
         String narration = model.narrationProperty().get();
         String explanation = model.explanationProperty().get();
         if (!explanation.isEmpty()) {

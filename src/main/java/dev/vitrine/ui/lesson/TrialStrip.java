@@ -2,8 +2,8 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
+import java.util.HashSet;
 import dev.vitrine.lesson.Control;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.TrialModel.Offer;
@@ -16,7 +16,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 
 /// The strip after the last step: what to try, and the controls for it. Its main button leads to
@@ -61,7 +60,7 @@ final class TrialStrip extends Strip {
                                 offer.text(),
                                 LessonStyles.SENTENCE,
                                 "try-this",
-                                EnumSet.noneOf(Term.class)));
+                                new HashSet<>()));
         StringBuilder spoken = new StringBuilder(heading.getText() + ": " + offer.text());
         controls.clear();
         for (Control each : offer.controls()) {

@@ -91,7 +91,7 @@ final class GlossaryTest {
             })
     void mistakeInTheWordsIsNamed(String text, String message) {
         assertThatExceptionOfType(LessonFileException.class)
-                .isThrownBy(() -> Glossary.words("w.json", text))
+                .isThrownBy(() -> Glossary.words("w.json", text, List.of()))
                 .withMessage(message);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.cli.VitrineCommand;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.json.LessonFileException;
@@ -128,6 +129,26 @@ final class OwnCourseTest {
                 .contains(Term.BROKER);
         assertThat(course.glossary().meaning(Term.LAG)).isEqualTo("Ours.");
         assertThat(course.glossary().meaning(Term.KEY)).isNotEmpty();
+    }
+
+    @Test
+    void ownTermIsIntroducedExplainedAndFoundInTexts() throws IOException {
+        files.put("mine.json", LESSON.replace("\"N\",", "\"N\", \"introduces\": [\"outbox\"],"));
+        Path lesson = written().resolve("mine.json");
+        assertThat(LessonValidator.read(lesson).warnings()).anyMatch(each -> each.contains("explains \"outbox\""));
+
+        files.put("glossary.json", "{ \"outbox\": \"A table.\" }");
+        files.put("de/glossary.json", "{ \"A table.\": \"Eine Tabelle.\" }");
+        files.put("de/words.json", "{ \"outbox\": [\"Postausgang\"] }");
+        LessonLibrary course = OwnCourse.open(written(), SHIPPED).in("de");
+
+        GlossaryTerm outbox = GlossaryTerm.of("outbox");
+        assertThat(LessonValidator.read(lesson).warnings()).noneMatch(each -> each.contains("outbox"));
+        assertThat(course.read(lesson).explains()).containsExactly(outbox);
+        assertThat(course.glossary().meaning(outbox)).isEqualTo("Eine Tabelle.");
+        assertThat(course.glossary().mentions("Der Broker liest den Postausgang."))
+                .extracting(Glossary.Mention::term)
+                .containsExactly(Term.BROKER, outbox);
     }
 
     @ParameterizedTest

@@ -1,0 +1,22 @@
+package dev.vitrine.lesson;
+
+/// A term that a glossary can explain: a [Term] of Vitrine, or a teacher's own.
+public sealed interface GlossaryTerm permits Term, GlossaryTerm.Own {
+    /// A term from the glossary of a teacher's course. The stage has no label or picture for it.
+    record Own(String word) implements GlossaryTerm {
+        @Override
+        public String name() {
+            return "own-" + Integer.toHexString(word.hashCode());
+        }
+    }
+
+    /// The term as a lesson file names it.
+    String word();
+
+    /// A name without spaces or dots, for ids.
+    String name();
+
+    static GlossaryTerm of(String word) {
+        return Term.called(word).map(GlossaryTerm.class::cast).orElseGet(() -> new Own(word));
+    }
+}
