@@ -1,8 +1,8 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.lesson.file.OwnCourse;
-import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
@@ -86,7 +86,8 @@ public final class VitrineCommand implements Callable<Integer> {
             paramLabel = "FILE",
             arity = "0..1",
             description =
-                    "A recording (.vitrine) to open in the window, a lesson (.json) to play, or a course (its folder, ZIP archive or course.json).")
+                    "A recording (.vitrine) to open in the window, a lesson (.json) to play, or a"
+                            + " course (its folder, ZIP archive or course.json).")
     private @Nullable Path file;
 
     @Option(
@@ -221,14 +222,17 @@ public final class VitrineCommand implements Callable<Integer> {
             throw new CommandException("there is no command or file '" + path + "'");
         }
         if (OwnCourse.isOne(path)) {
-            LessonLibrary course = OwnCourse.open(path, LessonLibrary.shipped(LessonLibrary.ofSystem()));
+            LessonLibrary course =
+                    OwnCourse.open(path, LessonLibrary.shipped(LessonLibrary.ofSystem()));
             checkDisplay("validate " + path + " checks this course without a window");
             WindowLauncher.openCourse(course);
             return 0;
         }
         if (Files.isDirectory(path)) {
             throw new CommandException(
-                    path + " is a folder; to open the cluster stored in it, use --data; a course needs a course.json");
+                    path
+                            + " is a folder; to open the cluster stored in it, use --data; a course"
+                            + " needs a course.json");
         }
         if (isMeantAsLesson(path)) {
             return spec.commandLine().execute("play", path.toString());

@@ -48,7 +48,18 @@ public record Guidance(
 
     /// For texts without values.
     public Guidance(String turn, boolean running, List<Term> introduces) {
-        this(turn, null, running, false, List.<GlossaryTerm>copyOf(introduces), "", "", "", Map.of(), List.of(), Trial.NONE);
+        this(
+                turn,
+                null,
+                running,
+                false,
+                List.<GlossaryTerm>copyOf(introduces),
+                "",
+                "",
+                "",
+                Map.of(),
+                List.of(),
+                Trial.NONE);
     }
 
     /// This guidance with the present values.

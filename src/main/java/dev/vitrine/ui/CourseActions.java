@@ -1,7 +1,7 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.catalogue.CoursePage;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;

@@ -2,17 +2,17 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.text.Texts.say;
 
-import javafx.scene.control.MenuItem;
-import java.util.List;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelIcon;
 
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.ToggleGroup;
 
+import java.util.List;
 import java.util.Locale;
 
 /// The menu of the languages. Each has its own name, so that a user finds it in any other.

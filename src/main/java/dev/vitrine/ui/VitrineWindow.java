@@ -165,7 +165,8 @@ public final class VitrineWindow implements AutoCloseable {
         UserLessons own = new UserLessons(lessons, travel, files, exports, commands, notifications);
         timeBar.onSaveActions(own::saveActions);
         StageRecordings stages =
-                new StageRecordings(translated.withoutCourse().folder(), commands, notifications::error);
+                new StageRecordings(
+                        translated.withoutCourse().folder(), commands, notifications::error);
         LessonViewActions actions =
                 new LessonViewActions(
                         lessons,

@@ -1,7 +1,7 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.course.StartOptions;
 
 import javafx.application.Application;

@@ -85,18 +85,21 @@ final class OwnCourseJourneyTest {
             open.means(packed("corrected.zip"));
             open.choose("#more-lessons", "open-course");
             Await.until("the new version", () -> listed(open).size() == 8);
-            assertThat(Fx.on(() -> open.window().lessons().sheet().finished())).containsExactly("one");
+            assertThat(Fx.on(() -> open.window().lessons().sheet().finished()))
+                    .containsExactly("one");
         }
 
         AnswerSheet sheet = AnswerSheet.read(saved);
         assertThat(sheet.course()).isEqualTo("autumn");
         Path handedIn = Files.createDirectory(folder.resolve("class"));
         for (int i = 0; i < STUDENTS; i++) {
-            Files.writeString(handedIn.resolve(i + ".json"), sheet.signed("Jürgen " + i, null).write());
+            Files.writeString(
+                    handedIn.resolve(i + ".json"), sheet.signed("Jürgen " + i, null).write());
         }
         Path csv = folder.resolve("class.csv");
         PrintWriter out = new PrintWriter(new StringWriter());
-        assertThat(VitrineCommand.run(out, out, "answers", handedIn + "", "--csv", csv + "")).isZero();
+        assertThat(VitrineCommand.run(out, out, "answers", handedIn + "", "--csv", csv + ""))
+                .isZero();
         assertThat(Files.readString(csv).replace(';', ',').lines().skip(1))
                 .hasSize(STUDENTS)
                 .allMatch(row -> row.startsWith("Jürgen ") && row.contains(",1,1"));
@@ -117,7 +120,10 @@ final class OwnCourseJourneyTest {
         Catalogue all = open.window().lessons().catalogueProperty().get();
         return all == null
                 ? List.of()
-                : all.parts().stream().flatMap(part -> part.lessons().stream()).map(Catalogue.Entry::id).toList();
+                : all.parts().stream()
+                        .flatMap(part -> part.lessons().stream())
+                        .map(Catalogue.Entry::id)
+                        .toList();
     }
 
     private static void answer(OpenWindow open) {
@@ -130,7 +136,8 @@ final class OwnCourseJourneyTest {
                 });
         open.click("#answer-1");
         open.robot.type(KeyCode.SPACE);
-        Await.until("the result", () -> lesson.promptProperty().get() == LessonModel.Prompt.CONTINUE);
+        Await.until(
+                "the result", () -> lesson.promptProperty().get() == LessonModel.Prompt.CONTINUE);
         open.robot.type(KeyCode.SPACE);
         Await.until("the last page", () -> lesson.phaseProperty().get() == Phase.FINISHED);
     }

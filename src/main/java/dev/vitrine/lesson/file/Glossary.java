@@ -1,8 +1,5 @@
 package dev.vitrine.lesson.file;
 
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Question;
@@ -12,8 +9,11 @@ import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,7 +74,8 @@ public final class Glossary {
     ///
     /// @param explained the names in the glossary, which may have a teacher's own terms
     /// @throws LessonFileException if the file has a mistake
-    static Map<GlossaryTerm, List<String>> words(String source, String text, Collection<String> explained) {
+    static Map<GlossaryTerm, List<String>> words(
+            String source, String text, Collection<String> explained) {
         if (!(Json.parse(source, text) instanceof Json.Obj object)) {
             throw new IllegalStateException("what is parsed is an object");
         }
@@ -83,7 +84,13 @@ public final class Glossary {
                 .forEach((name, field) -> {
                     GlossaryTerm term = GlossaryTerm.of(name);
                     if (term instanceof GlossaryTerm.Own && !explained.contains(name)) {
-                        throw new LessonFileException(source, field.nameAt(), "there is no term \"" + name + "\"" + SpellingSuggestion.hint(name, Term.words()));
+                        throw new LessonFileException(
+                                source,
+                                field.nameAt(),
+                                "there is no term \""
+                                        + name
+                                        + "\""
+                                        + SpellingSuggestion.hint(name, Term.words()));
                     }
                     words.put(term, list(source, field.value()));
                 });

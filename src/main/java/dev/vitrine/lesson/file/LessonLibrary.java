@@ -406,7 +406,8 @@ public final class LessonLibrary {
 
     /// A term that a language has no words for keeps the English ones.
     private Map<GlossaryTerm, List<String>> words(Set<String> explained) {
-        BiFunction<String, String, Map<GlossaryTerm, List<String>>> reader = (source, text) -> Glossary.words(source, text, explained);
+        BiFunction<String, String, Map<GlossaryTerm, List<String>>> reader =
+                (source, text) -> Glossary.words(source, text, explained);
         Map<GlossaryTerm, List<String>> words = new LinkedHashMap<>();
         List<Path> files = folders().stream().map(each -> each.resolve(WORDS)).toList();
         for (Path file : files) {

@@ -257,8 +257,9 @@ public final class LessonSchema {
                     field(
                             "introduces",
                             new Items(new Kind.Suggested(Term.words()), 0, Term.values().length),
-                            "The terms that the step explains. From here on the picture shows"
-                                    + " their labels. A term of your own needs an entry in the glossary.json beside the lesson."),
+                            "The terms that the step explains. From here on the picture shows their"
+                                + " labels. A term of your own needs an entry in the glossary.json"
+                                + " beside the lesson."),
                     field(
                             "repeat",
                             new Text(),

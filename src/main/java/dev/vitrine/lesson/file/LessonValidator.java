@@ -1,7 +1,7 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.Term;
@@ -59,7 +59,9 @@ public final class LessonValidator {
         if (source.equals(LessonLibrary.WORDS)) {
             boolean isTranslation = LessonLibrary.isLanguage(folder);
             Set<String> explained = explainedIn(isTranslation ? folder.resolveSibling("") : folder);
-            int terms = Glossary.words(isTranslation ? translationName() : source, text, explained).size();
+            int terms =
+                    Glossary.words(isTranslation ? translationName() : source, text, explained)
+                            .size();
             return "the words for " + Quantity.of(terms, "term");
         }
         if (LessonLibrary.isLanguage(folder) && source.equals(LessonLibrary.GLOSSARY)) {
@@ -140,9 +142,16 @@ public final class LessonValidator {
 
     private void checkOwnTerms(Lesson lesson, Json json) {
         for (GlossaryTerm term : lesson.explains()) {
-            if (term instanceof GlossaryTerm.Own(String word) && !explainedIn(folder()).contains(word)) {
-                String hint = SpellingSuggestion.to(word, Term.words()).map(near -> "; did you mean \"" + near + "\"?").orElse("");
-                warn(source, json.at(), "no glossary.json beside the lesson explains \"" + word + "\"" + hint);
+            if (term instanceof GlossaryTerm.Own(String word)
+                    && !explainedIn(folder()).contains(word)) {
+                String hint =
+                        SpellingSuggestion.to(word, Term.words())
+                                .map(near -> "; did you mean \"" + near + "\"?")
+                                .orElse("");
+                warn(
+                        source,
+                        json.at(),
+                        "no glossary.json beside the lesson explains \"" + word + "\"" + hint);
             }
         }
     }

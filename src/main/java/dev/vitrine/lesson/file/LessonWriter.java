@@ -1,6 +1,5 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.lesson.GlossaryTerm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -13,6 +12,7 @@ import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FaultTemplate;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Clients;

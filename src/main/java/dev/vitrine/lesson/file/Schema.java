@@ -98,7 +98,9 @@ public final class Schema {
         switch (kind) {
             case Kind.Text(), Kind.Prose() -> value.put("type", "string").put("minLength", 1);
             case Kind.Suggested(var words) ->
-                    words.forEach(value.put("type", "string").put("minLength", 1).putArray("examples")::add);
+                    words.forEach(
+                            value.put("type", "string").put("minLength", 1).putArray("examples")
+                                    ::add);
             case Kind.OneOf(var words, _) -> {
                 ArrayNode allowed = value.putArray("enum");
                 words.forEach(allowed::add);

@@ -1,11 +1,11 @@
 package dev.vitrine.lesson.file;
 
-import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Expectation.When;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Measure;

@@ -44,12 +44,15 @@ final class CourseHeader extends HBox {
         own.setId("more-lessons");
         LiveText.setText(own, english("Your own"));
         LiveText.setAccessibleTip(own, english("Your own lesson files"));
-        MenuItem close = item("close-course", english("Back to Vitrine's course"), actions::closeCourse);
+        MenuItem close =
+                item("close-course", english("Back to Vitrine's course"), actions::closeCourse);
         own.setOnShowing(event -> close.setVisible(actions.isOwnCourse()));
         own.getItems()
                 .addAll(
                         item("open-lesson", english("Open a lesson…"), actions::open),
-                        item("new-lesson", english("New lesson…"), actions::create), item("open-course", english("Open a course…"), actions::openCourse), close);
+                        item("new-lesson", english("New lesson…"), actions::create),
+                        item("open-course", english("Open a course…"), actions::openCourse),
+                        close);
         language.setId("course-language");
         Button explore = new Button();
         explore.setId("course-explore");

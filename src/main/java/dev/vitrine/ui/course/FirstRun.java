@@ -35,11 +35,12 @@ public record FirstRun(
                         isShown -> preferences.layout(isShown ? Layout.LESSONS : Layout.EXPLORE));
     }
 
-    /// Opens the first screen, unless the user wants to explore. A user who comes back, or opens a course, sees the
-    /// course in front of it.
+    /// Opens the first screen, unless the user wants to explore. A user who comes back, or opens a
+    /// course, sees the course in front of it.
     private boolean welcomes(StartOptions options) {
         boolean hasOwnCourse = !lessons.library().courseId().isEmpty();
-        boolean explores = !hasOwnCourse && preferences.layout().equals(Optional.of(Layout.EXPLORE));
+        boolean explores =
+                !hasOwnCourse && preferences.layout().equals(Optional.of(Layout.EXPLORE));
         if (!options.welcomes() || explores || !lessons.welcome()) {
             return false;
         }

@@ -2,12 +2,12 @@ package dev.vitrine.ui.course;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
@@ -203,7 +203,10 @@ public final class LessonPlay implements Audience {
                         first.chapter()),
                 List.of());
         first.before(lesson).forEach(step -> introduced.addAll(step.guidance().explains()));
-        learn(first.before(lesson).stream().flatMap(step -> step.guidance().introduces().stream()).toList());
+        learn(
+                first.before(lesson).stream()
+                        .flatMap(step -> step.guidance().introduces().stream())
+                        .toList());
     }
 
     /// The stage shows the labels of these terms from now on.

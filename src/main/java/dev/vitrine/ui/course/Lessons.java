@@ -2,8 +2,8 @@ package dev.vitrine.ui.course;
 
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Course;
@@ -152,7 +152,8 @@ public final class Lessons {
     /// Lists another course, with its own progress. The current lesson counts no more.
     public void setCourse(LessonLibrary course) {
         String language = library.language();
-        library = course.in(course.languages().contains(language) ? language : LessonLibrary.ENGLISH);
+        library =
+                course.in(course.languages().contains(language) ? language : LessonLibrary.ENGLISH);
         playing = null;
         catalogue.set(null);
         begin();
@@ -250,9 +251,11 @@ public final class Lessons {
                     exercises.files().stream().map(file -> entry(exercises, terms, file)).toList());
         } else if (!from.missing().isEmpty()) {
             String ids = String.join(", ", from.missing());
-            Platform.runLater(() -> notifications.error(say("These lessons of the course are missing: %s", ids)));
+            Platform.runLater(() ->
+                    notifications.error(say("These lessons of the course are missing: %s", ids)));
         }
-        List<Path> there = own.stream().filter(file -> Files.isRegularFile(file) && !from.has(file)).toList();
+        List<Path> there =
+                own.stream().filter(file -> Files.isRegularFile(file) && !from.has(file)).toList();
         add(
                 parts,
                 say("Your own"),
@@ -385,7 +388,13 @@ public final class Lessons {
             }
         }
         return new AnswerSheet(
-                "", library.courseId(), null, firstAnswers(), finished, work().solutions(), exercises);
+                "",
+                library.courseId(),
+                null,
+                firstAnswers(),
+                finished,
+                work().solutions(),
+                exercises);
     }
 
     /// Deletes the stored answers, solutions and progress, because another student uses the

@@ -3,10 +3,9 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import java.util.function.Consumer;
-import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonWriter;
+import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.player.replay.LessonFromSession;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.common.Commands;
@@ -20,13 +19,15 @@ import dev.vitrine.ui.run.TimeTravel;
 import javafx.stage.FileChooser.ExtensionFilter;
 
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The user's own lessons: saved actions, copies and new lessons. Lessons that are part of Vitrine
 /// are never changed. All methods are for the JavaFX thread.
 public final class UserLessons {
     private static final ExtensionFilter LESSON = new ExtensionFilter(english("Lesson"), "*.json");
-    private static final ExtensionFilter COURSE = new ExtensionFilter(english("Course"), "*.zip", "*.json");
+    private static final ExtensionFilter COURSE =
+            new ExtensionFilter(english("Course"), "*.zip", "*.json");
     private static final String LEVEL_OF_FREE_PLAY = "basics";
 
     private final Lessons lessons;

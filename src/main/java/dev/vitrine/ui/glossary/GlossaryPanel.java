@@ -3,7 +3,6 @@ package dev.vitrine.ui.glossary;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import java.util.HashSet;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
@@ -37,6 +36,7 @@ import java.nio.file.Path;
 import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -162,7 +162,11 @@ public final class GlossaryPanel extends VBox {
     }
 
     private LinkedText text(
-            String words, String style, String id, Set<GlossaryTerm> linked, ReferenceModel references) {
+            String words,
+            String style,
+            String id,
+            Set<GlossaryTerm> linked,
+            ReferenceModel references) {
         List<Mention> mentions =
                 glossary().mentions(words).stream()
                         .filter(mention -> linked.add(mention.term()))
@@ -235,15 +239,21 @@ public final class GlossaryPanel extends VBox {
         references.allProperty().set(phrases);
         VBox entry = new VBox(GAP, name);
         if (term instanceof Term shown) {
-            entry.getChildren().add(new PictureView(TermPicture.of(shown),
-                        stages,
-                        theme,
-                        resolution,
-                        ink ->
-                                phrases.forEach(
-                                        each -> references.inksProperty().set(Map.of(each, ink)))));
+            entry.getChildren()
+                    .add(
+                            new PictureView(
+                                    TermPicture.of(shown),
+                                    stages,
+                                    theme,
+                                    resolution,
+                                    ink ->
+                                            phrases.forEach(each ->
+                                                    references
+                                                            .inksProperty()
+                                                            .set(Map.of(each, ink)))));
         }
-        LinkedText text = text(meaning, Styles.MUTED, "meaning", new HashSet<>(Set.of(term)), references);
+        LinkedText text =
+                text(meaning, Styles.MUTED, "meaning", new HashSet<>(Set.of(term)), references);
         entry.getChildren().add(1, text);
         entry.setId("entry");
         entry.getStyleClass().add("v-entry");
@@ -301,7 +311,9 @@ public final class GlossaryPanel extends VBox {
         String typed = search.getText().strip();
         Set<Term> explained = model.termsProperty().get();
         List<GlossaryTerm> candidates =
-                typed.isEmpty() && explained != null ? List.<GlossaryTerm>copyOf(explained).reversed() : listed;
+                typed.isEmpty() && explained != null
+                        ? List.<GlossaryTerm>copyOf(explained).reversed()
+                        : listed;
         return candidates.stream()
                 .filter(listed::contains)
                 .filter(term ->

@@ -2,9 +2,8 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
-import java.util.HashSet;
-import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
@@ -26,6 +25,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 

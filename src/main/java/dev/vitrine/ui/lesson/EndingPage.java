@@ -2,7 +2,6 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
-import java.util.HashSet;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue.Entry;
@@ -23,6 +22,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
+import java.util.HashSet;
 import java.util.List;
 
 /// The end of a lesson: what the student predicted, the new terms, the wrong answers once more,
@@ -113,12 +113,7 @@ final class EndingPage extends VBox {
         if (!ending.terms().isEmpty()) {
             String words = say("New words: %s.", String.join(", ", ending.terms()));
             column.getChildren()
-                    .add(
-                            glossary.text(
-                                    words,
-                                    LessonStyles.HINT,
-                                    "new-words",
-                                    new HashSet<>()));
+                    .add(glossary.text(words, LessonStyles.HINT, "new-words", new HashSet<>()));
         }
         if (!ending.missed().isEmpty()) {
             column.getChildren().add(PanelParts.text(say("Once more"), LessonStyles.QUESTION));

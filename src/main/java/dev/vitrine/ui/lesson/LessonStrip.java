@@ -3,7 +3,6 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import java.util.HashSet;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.player.Turn;
 import dev.vitrine.ui.console.StepOutput;
@@ -29,6 +28,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -2,7 +2,6 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.text.Texts.say;
 
-import java.util.HashSet;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
@@ -16,6 +15,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /// The strip after the last step: what to try, and the controls for it. Its main button leads to
@@ -57,10 +57,7 @@ final class TrialStrip extends Strip {
                 .setAll(
                         heading,
                         glossary.text(
-                                offer.text(),
-                                LessonStyles.SENTENCE,
-                                "try-this",
-                                new HashSet<>()));
+                                offer.text(), LessonStyles.SENTENCE, "try-this", new HashSet<>()));
         StringBuilder spoken = new StringBuilder(heading.getText() + ": " + offer.text());
         controls.clear();
         for (Control each : offer.controls()) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.cli.VitrineCommand;
+import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.json.LessonFileException;
 
@@ -135,7 +135,8 @@ final class OwnCourseTest {
     void ownTermIsIntroducedExplainedAndFoundInTexts() throws IOException {
         files.put("mine.json", LESSON.replace("\"N\",", "\"N\", \"introduces\": [\"outbox\"],"));
         Path lesson = written().resolve("mine.json");
-        assertThat(LessonValidator.read(lesson).warnings()).anyMatch(each -> each.contains("explains \"outbox\""));
+        assertThat(LessonValidator.read(lesson).warnings())
+                .anyMatch(each -> each.contains("explains \"outbox\""));
 
         files.put("glossary.json", "{ \"outbox\": \"A table.\" }");
         files.put("de/glossary.json", "{ \"A table.\": \"Eine Tabelle.\" }");
@@ -143,7 +144,8 @@ final class OwnCourseTest {
         LessonLibrary course = OwnCourse.open(written(), SHIPPED).in("de");
 
         GlossaryTerm outbox = GlossaryTerm.of("outbox");
-        assertThat(LessonValidator.read(lesson).warnings()).noneMatch(each -> each.contains("outbox"));
+        assertThat(LessonValidator.read(lesson).warnings())
+                .noneMatch(each -> each.contains("outbox"));
         assertThat(course.read(lesson).explains()).containsExactly(outbox);
         assertThat(course.glossary().meaning(outbox)).isEqualTo("Eine Tabelle.");
         assertThat(course.glossary().mentions("Der Broker liest den Postausgang."))
