@@ -16,6 +16,7 @@ import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.TransactionCall;
+import dev.vitrine.workload.UtcTime;
 
 import org.jspecify.annotations.Nullable;
 
@@ -167,15 +168,26 @@ public sealed interface Action {
     ///   choice
     /// @param key the key of these records; empty for the producer's keys
     /// @param value the content of these records; empty for the producer's contents
-    record Send(String producer, int records, int partition, String key, String value)
+    /// @param timestamp of these records; null for the time of sending
+    record Send(
+            String producer,
+            int records,
+            int partition,
+            String key,
+            String value,
+            @Nullable UtcTime timestamp)
             implements Action {
+        public Send(String producer, int records, int partition, String key, String value) {
+            this(producer, records, partition, key, value, null);
+        }
+
         public Send(String producer, int records, int partition) {
             this(producer, records, partition, "", "");
         }
 
         /// Whether the records are like all others of the producer.
         public boolean isAsPlanned() {
-            return key.isEmpty() && value.isEmpty();
+            return key.isEmpty() && value.isEmpty() && timestamp == null;
         }
 
         @Override
@@ -186,6 +198,7 @@ public sealed interface Action {
                     + (records == 1 ? " record" : " records")
                     + (value.isEmpty() ? "" : " \"" + value + "\"")
                     + (key.isEmpty() ? "" : " with the key " + key)
+                    + (timestamp == null ? "" : " dated " + timestamp.text())
                     + (partition == LessonProducer.AS_PLANNED ? "" : " to partition " + partition);
         }
     }
@@ -300,8 +313,15 @@ public sealed interface Action {
                         case Position.Beginning() -> "the beginning";
                         case Position.End() -> "the end";
                         case Position.At(long offset) -> "offset " + offset;
+                        case Position.Time(UtcTime time) -> "the time " + time.text();
                     };
-            return "set group " + offsets.group() + " to " + position + " of " + offsets.place();
+            return (offsets.mayFail() ? "try to " : "")
+                    + "set group "
+                    + offsets.group()
+                    + " to "
+                    + position
+                    + " of "
+                    + offsets.place();
         }
     }
 

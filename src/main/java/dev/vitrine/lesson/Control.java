@@ -56,9 +56,20 @@ public record Control(
     public Control slidTo(String value) {
         return withActions(action ->
                 switch (action) {
-                    case Action.Send(var producer, int _, int partition, var key, var content) ->
+                    case Action.Send(
+                                    var producer,
+                                    int _,
+                                    int partition,
+                                    var key,
+                                    var content,
+                                    var time) ->
                             new Action.Send(
-                                    producer, Integer.parseInt(value), partition, key, content);
+                                    producer,
+                                    Integer.parseInt(value),
+                                    partition,
+                                    key,
+                                    content,
+                                    time);
                     case Action.Configure(var owner, String setting, var _) ->
                             new Action.Configure(owner, setting, value);
                     default -> action;
@@ -80,7 +91,8 @@ public record Control(
                                 send.records(),
                                 send.partition(),
                                 field == Field.KEY ? text : send.key(),
-                                field == Field.VALUE ? text : send.value())
+                                field == Field.VALUE ? text : send.value(),
+                                send.timestamp())
                         : action);
     }
 

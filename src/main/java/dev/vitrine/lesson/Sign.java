@@ -9,6 +9,7 @@ import java.util.Optional;
 public enum Sign {
     RECORDS("the cells of records in a log"),
     OFFSETS("the numbers below the records of a log"),
+    TIMES("the timestamps below the records, in UTC; shown only while a text refers to them"),
     LEADER("the word that marks a leader"),
     TOOK_OVER("the words at a leader while the broker that usually leads is down"),
     HANDOVER("the words at a leader: whether the former one handed over, or left a gap"),
@@ -44,6 +45,12 @@ public enum Sign {
     HIGH_WATERMARK("the line of the high watermark"),
     LAST_STABLE_OFFSET("the line of the last stable offset"),
     COMMITTED("the flag at a group's committed offset"),
+    RESET(
+            "the arrow from a group's former committed offset back to the new one; shown only while"
+                    + " a text refers to it"),
+    RESET_REFUSED(
+            "the words that a group with members refused new offsets; shown only while a text"
+                    + " refers to them"),
     COMMIT_RULE("when a consumer commits; shown only while a text refers to it"),
     POSITION("where a consumer reads next"),
     LAG("the bracket at the records that wait for a group"),

@@ -78,6 +78,7 @@ final class ActionEffects {
                                 && !view.isOffline()
                                 && (unclean || view.leader() == view.preferredLeader()));
             }
+            case Action.SetOffsets(NewOffsets offsets) when !isVisible(offsets) -> Effect.INVISIBLE;
             case Action.SetOffsets(NewOffsets offsets) -> Effect.of(isCommitted(offsets, now));
             case Action.SendRecord _ -> Effect.INVISIBLE;
             case Action.Configure configure -> Effect.of(isSet(configure, now));
@@ -140,6 +141,11 @@ final class ActionEffects {
                 && made.settings().entrySet().containsAll(plan.settings().entrySet());
     }
 
+    /// A refused change leaves no state, and a snapshot has no timestamps.
+    private static boolean isVisible(NewOffsets wanted) {
+        return !wanted.mayFail() && !(wanted.position() instanceof Position.Time);
+    }
+
     private static boolean isCommitted(NewOffsets wanted, Snapshot now) {
         TopicView topic = now.topic(wanted.topic());
         GroupView group = now.group(wanted.group());
@@ -169,6 +175,8 @@ final class ActionEffects {
             case Position.Beginning() -> log.logStartOffset();
             case Position.End() -> log.highWatermark();
             case Position.At(long offset) -> offset;
+            case Position.Time _ ->
+                    throw new IllegalArgumentException("a time has no known offset");
         };
     }
 

@@ -200,6 +200,7 @@ public final class Projector implements Copyable {
             }
             case Event.ResponseSent e -> {
                 clients.answered(e);
+                groups.answered(e);
                 messages.answered(e);
                 deliveries.answered(e);
             }

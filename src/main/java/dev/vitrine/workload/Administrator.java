@@ -34,6 +34,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// The lesson's administrator: Kafka's own admin client, created when it is first needed. Its
 /// methods block until the cluster answers, which it does not while time is paused. Any thread may
@@ -182,7 +183,8 @@ public final class Administrator implements AutoCloseable {
 
     /// Changes where a group continues to read.
     ///
-    /// @throws WorkloadException with one sentence when the group has members
+    /// @throws WorkloadException with one sentence when the group has members, unless the change
+    ///   may fail
     public void setOffsets(NewOffsets wanted) {
         String trouble = "cannot set the offsets of group " + wanted.group();
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
@@ -192,6 +194,9 @@ public final class Administrator implements AutoCloseable {
             answer(trouble, admin().alterConsumerGroupOffsets(wanted.group(), offsets).all());
         } catch (WorkloadException e) {
             if (e.getCause() instanceof UnknownMemberIdException) {
+                if (wanted.mayFail()) {
+                    return;
+                }
                 throw new WorkloadException(
                         trouble
                                 + " while it has members: stop its consumers first. One that"
@@ -228,17 +233,31 @@ public final class Administrator implements AutoCloseable {
                 wanted.isOfAllPartitions()
                         ? partitions(trouble, wanted.topic())
                         : List.of(new TopicPartition(wanted.topic(), wanted.partition()));
+        return switch (wanted.position()) {
+            case Position.At(long offset) ->
+                    partitions.stream().collect(Collectors.toMap(id -> id, _ -> offset));
+            case Position.Beginning() -> listOffsets(trouble, partitions, OffsetSpec.earliest());
+            case Position.End() -> listOffsets(trouble, partitions, OffsetSpec.latest());
+            case Position.Time(UtcTime time) -> {
+                // The ends come first, so that a record that arrives in between is not skipped.
+                Map<TopicPartition, Long> offsets =
+                        listOffsets(trouble, partitions, OffsetSpec.latest());
+                listOffsets(trouble, partitions, OffsetSpec.forTimestamp(time.epochMs()))
+                        .forEach((id, offset) -> {
+                            if (offset >= 0) {
+                                offsets.put(id, offset);
+                            }
+                        });
+                yield offsets;
+            }
+        };
+    }
+
+    private Map<TopicPartition, Long> listOffsets(
+            String trouble, List<TopicPartition> partitions, OffsetSpec spec) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        if (wanted.position() instanceof Position.At(long offset)) {
-            partitions.forEach(id -> offsets.put(id, offset));
-            return offsets;
-        }
-        OffsetSpec end =
-                wanted.position() instanceof Position.End
-                        ? OffsetSpec.latest()
-                        : OffsetSpec.earliest();
         Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
-        partitions.forEach(id -> asked.put(id, end));
+        partitions.forEach(id -> asked.put(id, spec));
         answer(trouble, admin().listOffsets(asked).all())
                 .forEach((id, found) -> offsets.put(id, found.offset()));
         return offsets;

@@ -206,17 +206,19 @@ public final class LessonProducer {
     /// @param key empty for those of the plan
     /// @param content empty for those of the plan
     /// @param call null for records
+    /// @param timestamp null for the time of sending
     private record Order(
             long records,
             int partition,
             String key,
             String content,
             boolean isTombstone,
-            @Nullable TransactionCall call) {
-        static final Order NONE = new Order(0, AS_PLANNED, "", "", false, null);
+            @Nullable TransactionCall call,
+            @Nullable UtcTime timestamp) {
+        static final Order NONE = new Order(0, AS_PLANNED, "", "", false, null, null);
 
         Order rest() {
-            return new Order(records - 1, partition, key, content, isTombstone, call);
+            return new Order(records - 1, partition, key, content, isTombstone, call, timestamp);
         }
     }
 
@@ -226,24 +228,25 @@ public final class LessonProducer {
     /// @throws WorkloadException when the producer was stopped, or has more than [#SEND_MAX]
     ///   records to send
     public void send(int records, int partition) {
-        send(records, partition, "", "");
+        send(records, partition, "", "", null);
     }
 
     /// Requests records with a key or content of their own.
     ///
     /// @param key empty for the keys of the plan
     /// @param content empty for the contents of the plan
+    /// @param timestamp null for the time of sending
     /// @throws WorkloadException as [#send], and when the content is too long
-    void send(int records, int partition, String key, String content) {
+    void send(int records, int partition, String key, String content, @Nullable UtcTime timestamp) {
         ProducerPlan.checkContent(content);
-        order(new Order(records, partition, key, content, false, null));
+        order(new Order(records, partition, key, content, false, null, timestamp));
     }
 
     /// Requests a tombstone to be sent at once: a record without a value that deletes its key.
     ///
     /// @throws WorkloadException as [#send]
     public void delete(String key) {
-        order(new Order(1, AS_PLANNED, key, "", true, null));
+        order(new Order(1, AS_PLANNED, key, "", true, null, null));
     }
 
     /// Begins, commits or aborts a transaction after the records that were requested before.
@@ -265,7 +268,7 @@ public final class LessonProducer {
                                         ? " has already begun a transaction"
                                         : " has no open transaction"));
             }
-            order(new Order(1, AS_PLANNED, "", "", false, call));
+            order(new Order(1, AS_PLANNED, "", "", false, call, null));
             lastCall = call;
         }
     }
@@ -485,8 +488,10 @@ public final class LessonProducer {
                         ? null
                         : id.value(
                                 content == null ? "" : content, plan.recordBytes(), plan.filling());
+        UtcTime timestamp = order.timestamp();
+        long dateMs = timestamp == null ? clock.dateMs() : timestamp.epochMs();
         ProducerRecord<String, byte[]> sent =
-                new ProducerRecord<>(plan.topic(), partition, clock.dateMs(), key, value);
+                new ProducerRecord<>(plan.topic(), partition, dateMs, key, value);
         sent.headers().add(RUN_HEADER, run);
         if (value == null) {
             sent.headers().add(ID_HEADER, id.value("", 0));

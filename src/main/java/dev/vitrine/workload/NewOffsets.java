@@ -3,8 +3,14 @@ package dev.vitrine.workload;
 /// Where a consumer group continues to read.
 ///
 /// @param partition the partition of the topic, or [#ALL_PARTITIONS]
-public record NewOffsets(String group, String topic, int partition, Position position) {
+/// @param mayFail whether it is no failure that a group with members refuses it
+public record NewOffsets(
+        String group, String topic, int partition, Position position, boolean mayFail) {
     public static final int ALL_PARTITIONS = -1;
+
+    public NewOffsets(String group, String topic, int partition, Position position) {
+        this(group, topic, partition, position, false);
+    }
 
     /// A place in the log of a partition.
     public sealed interface Position {
@@ -17,6 +23,9 @@ public record NewOffsets(String group, String topic, int partition, Position pos
         /// @param offset may be outside of the log. The consumer then does what its
         ///   `auto.offset.reset` says.
         record At(long offset) implements Position {}
+
+        /// The first record with this timestamp or a later one; the end if there is none.
+        record Time(UtcTime time) implements Position {}
     }
 
     public boolean isOfAllPartitions() {

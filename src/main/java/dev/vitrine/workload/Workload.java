@@ -179,9 +179,16 @@ public final class Workload implements AutoCloseable {
     /// @param partition [LessonProducer#AS_PLANNED] for the usual partition
     /// @param key empty for the producer's keys
     /// @param content empty for the producer's contents
+    /// @param timestamp null for the time of sending
     /// @throws WorkloadException as [#send], and when the content is too long
-    public void send(String producer, int records, int partition, String key, String content) {
-        producer(producer).send(records, partition, key, content);
+    public void send(
+            String producer,
+            int records,
+            int partition,
+            String key,
+            String content,
+            @Nullable UtcTime timestamp) {
+        producer(producer).send(records, partition, key, content, timestamp);
     }
 
     /// Requests a tombstone for a key, to be sent at once.

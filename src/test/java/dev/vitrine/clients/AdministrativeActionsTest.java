@@ -19,7 +19,9 @@ import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position.At;
 import dev.vitrine.workload.NewOffsets.Position.Beginning;
 import dev.vitrine.workload.NewOffsets.Position.End;
+import dev.vitrine.workload.NewOffsets.Position.Time;
 import dev.vitrine.workload.ProducerPlan;
+import dev.vitrine.workload.UtcTime;
 import dev.vitrine.workload.Workload;
 import dev.vitrine.workload.WorkloadException;
 
@@ -91,8 +93,11 @@ class AdministrativeActionsTest {
             hand.execute(new Action.CreatePartitions("orders", 2, List.of()), true).join();
             Action consumer = new Action.StartConsumer(ConsumerPlan.of("till", "tills", "orders"));
             hand.execute(consumer, true).join();
+            long hourAgoMs = System.currentTimeMillis() - 3_600_000;
             hand.execute(new Action.StartProducer(SHOP), true).join();
-            hand.execute(new Action.Send("shop", 5, 0), true).join();
+            hand.execute(new Action.Send("shop", 2, 0, "", "", new UtcTime(hourAgoMs)), true)
+                    .join();
+            hand.execute(new Action.Send("shop", 3, 0), true).join();
             hand.execute(new Action.Send("shop", 5, 1), true).join();
             kafka.until("all is read", now -> consumed(now) == 10);
 
@@ -103,8 +108,31 @@ class AdministrativeActionsTest {
                             "cannot set the offsets of group tills while it has members: stop its"
                                     + " consumers first");
 
+            hand.execute(
+                            new Action.SetOffsets(
+                                    new NewOffsets("tills", "orders", 0, new Beginning(), true)),
+                            true)
+                    .join();
+            kafka.until(
+                    "both are refused", now -> now.group("tills").past().resets().refused() == 2);
+
             hand.execute(new Action.StopClient("till"), true).join();
             kafka.until("the group is empty", now -> now.group("tills").members().isEmpty());
+            assertThat(committed(kafka)).containsExactly(5L, 5L);
+
+            hand.execute(
+                            offsets(
+                                    NewOffsets.ALL_PARTITIONS,
+                                    new Time(new UtcTime(hourAgoMs + 1))),
+                            true)
+                    .join();
+            assertThat(committed(kafka)).containsExactly(2L, 0L);
+            hand.execute(
+                            offsets(
+                                    NewOffsets.ALL_PARTITIONS,
+                                    new Time(UtcTime.parse("9999-01-01T00:00"))),
+                            true)
+                    .join();
             assertThat(committed(kafka)).containsExactly(5L, 5L);
 
             hand.execute(toBeginning, true).join();

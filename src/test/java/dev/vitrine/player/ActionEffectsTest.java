@@ -13,6 +13,7 @@ import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
+import dev.vitrine.workload.UtcTime;
 
 import org.junit.jupiter.api.Test;
 
@@ -119,6 +120,11 @@ final class ActionEffectsTest extends EventsByHand {
                 setOffsets("billing", NewOffsets.ALL_PARTITIONS, new Position.End()),
                 setOffsets("billing", 0, new Position.At(9)),
                 setOffsets("others", 0, new Position.Beginning()));
+        assertEffect(
+                Effect.INVISIBLE,
+                setOffsets("billing", 0, new Position.Time(new UtcTime(0))),
+                new Action.SetOffsets(
+                        new NewOffsets("billing", "orders", 0, new Position.End(), true)));
     }
 
     @Test

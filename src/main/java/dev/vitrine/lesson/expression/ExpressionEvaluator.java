@@ -231,7 +231,7 @@ public final class ExpressionEvaluator {
             case ABORTED ->
                     counted(name(arguments), fate -> fate.state() == RecordFate.State.ABORTED);
             case PRODUCER_EPOCH -> producerEpoch(name(arguments));
-            case MEMBERS, LAG, STABLE, GENERATION, REVOKED, UNOWNED_MS ->
+            case MEMBERS, REFUSED_RESETS, LAG, STABLE, GENERATION, REVOKED, UNOWNED_MS ->
                     groups().ofGroup(function, name(arguments));
             case REVOKED_SINCE, UNOWNED_MOST, UNOWNED_MS_SINCE ->
                     groups().ofRebalances(function, name(arguments), computed(arguments, 1));

@@ -224,6 +224,11 @@ public enum Function {
             NUMBER,
             "the epoch of the newest producer with a transactional.id; older producers are fenced",
             TRANSACTIONAL_ID),
+    REFUSED_RESETS(
+            "refusedResets",
+            NUMBER,
+            "how often Kafka refused to set the offsets of a group because it had members",
+            GROUP),
     MEMBERS("members", NUMBER, "the number of members of a group", GROUP),
     LAG(
             "lag",

@@ -29,6 +29,7 @@ record GroupFunctions(Snapshot snapshot) {
                     Value.of(group.state() == GroupState.STABLE && haveTheirPartitions(group));
             case GENERATION -> Value.of(group.generation());
             case REVOKED, UNOWNED_MS -> ofLastRebalance(function, group.past());
+            case REFUSED_RESETS -> Value.of(group.past().resets().refused());
             case MEMBERS -> Value.of(group.members().size());
             default -> throw new IllegalArgumentException(function.name());
         };

@@ -27,6 +27,7 @@ import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.TransactionCall;
+import dev.vitrine.workload.UtcTime;
 import dev.vitrine.workload.WorkloadException;
 
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -401,18 +402,30 @@ public final class ActionReader {
             throw fields.wrong("say either to or offset: \"to\": \"beginning\"");
         }
         Position position =
-                fields.has("offset")
-                        ? new Position.At(fields.integer("offset"))
-                        : fields.text("to").equals("end")
-                                ? new Position.End()
-                                : new Position.Beginning();
+                fields.has("offset") ? new Position.At(fields.integer("offset")) : position(fields);
+        boolean mayFail = fields.isTrue("mayFail");
         if (fields.chosen().equals("topic")) {
             String topic = existingTopic(fields, "topic");
             return new Action.SetOffsets(
-                    new NewOffsets(group, topic, NewOffsets.ALL_PARTITIONS, position));
+                    new NewOffsets(group, topic, NewOffsets.ALL_PARTITIONS, position, mayFail));
         }
         TopicPartition id = partition(fields);
-        return new Action.SetOffsets(new NewOffsets(group, id.topic(), id.partition(), position));
+        return new Action.SetOffsets(
+                new NewOffsets(group, id.topic(), id.partition(), position, mayFail));
+    }
+
+    private static Position position(SchemaFields fields) {
+        String to = fields.text("to");
+        if (Character.isDigit(to.charAt(0))) {
+            return new Position.Time(fields.time("to"));
+        }
+        return switch (to) {
+            case "beginning" -> new Position.Beginning();
+            case "end" -> new Position.End();
+            default ->
+                    throw fields.wrong(
+                            "to", "say beginning, end or a time such as " + UtcTime.EXAMPLE);
+        };
     }
 
     private TopicPartition partition(SchemaFields fields) {
@@ -436,7 +449,8 @@ public final class ActionReader {
                     "%d records of %d bytes are more than the %d GB that can be sent at once"
                             .formatted(records, bytes, SEND_BYTES_MAX / 1_000_000_000));
         }
-        return new Action.Send(producer, records, fields.integer("partition"), key, value);
+        UtcTime time = fields.has("timestamp") ? fields.time("timestamp") : null;
+        return new Action.Send(producer, records, fields.integer("partition"), key, value, time);
     }
 
     private Action sendRecord(SchemaFields fields) {

@@ -215,7 +215,13 @@ public final class ActionSchema {
                     field(
                             "value",
                             new Prose(),
-                            "The content of these records. Default: the producer's values."));
+                            "The content of these records. Default: the producer's values."),
+                    field(
+                            "timestamp",
+                            new Text(),
+                            "The timestamp of these records in UTC, such as 2026-12-01T10:00."
+                                + " Default: the time of sending. Give the topic retention.ms -1,"
+                                + " or it deletes old records."));
 
     static final ObjectSchema DELETE_KEY =
             object(
@@ -336,12 +342,19 @@ public final class ActionSchema {
                     field("partition", new Text(), "Changes one partition, such as orders-0."),
                     field(
                             "to",
-                            new OneOf(List.of("beginning", "end")),
-                            "The group continues at the beginning or at the end of the log."),
+                            new Text(),
+                            "Where the group continues: beginning, end, or a time in UTC such as"
+                                + " 2026-12-01T10:00. A time means the first record at or after it,"
+                                + " or the end if there is none."),
                     field(
                             "offset",
                             new Whole(0, Integer.MAX_VALUE),
-                            "The group continues at this offset."));
+                            "The group continues at this offset."),
+                    field(
+                            "mayFail",
+                            new Bool(),
+                            "The lesson continues if Kafka refuses the change because the group has"
+                                    + " members."));
 
     static final ObjectSchema NEW_BROKER = object("newBroker", "a new broker");
 
@@ -418,7 +431,7 @@ public final class ActionSchema {
                             "setOffsets",
                             new Part(OFFSETS),
                             "Changes where a consumer group continues to read: to the beginning, to"
-                                    + " the end or at an offset. Stop its consumers first."),
+                                + " the end, to a time or at an offset. Stop its consumers first."),
                     field(
                             "command",
                             new Part(COMMAND),

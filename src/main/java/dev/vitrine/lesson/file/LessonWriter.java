@@ -345,13 +345,20 @@ public final class LessonWriter {
             case Action.KillProgram() -> json.put("program", "kill");
             case Action.Feed(List<String> lines) -> json.put("feed", lines);
             case Action.AddBroker() -> json.part("addBroker");
-            case Action.Send(String producer, int records, int partition, var key, var value) -> {
+            case Action.Send(
+                            String producer,
+                            int records,
+                            int partition,
+                            var key,
+                            var value,
+                            var time) -> {
                 FieldWriter send = json.part("send");
                 send.put("producer", producer);
                 send.put("records", records);
                 send.put("partition", partition);
                 send.put("key", key);
                 send.put("value", value);
+                send.put("timestamp", time == null ? "" : time.text());
             }
             case Action.DeleteKey(String producer, String key) -> {
                 FieldWriter deletion = json.part("deleteKey");
@@ -407,7 +414,9 @@ public final class LessonWriter {
             case Position.Beginning() -> json.put("to", "beginning");
             case Position.End() -> json.put("to", "end");
             case Position.At(long offset) -> json.putAlways("offset", offset);
+            case Position.Time(var time) -> json.put("to", time.text());
         }
+        json.put("mayFail", offsets.mayFail());
     }
 
     private static void write(FieldWriter json, TopicPlan topic) {

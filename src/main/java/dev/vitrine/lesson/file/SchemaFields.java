@@ -4,6 +4,7 @@ import dev.vitrine.lesson.file.ObjectSchema.Kind;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
+import dev.vitrine.workload.UtcTime;
 import dev.vitrine.workload.WorkloadException;
 
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,14 @@ final class SchemaFields {
             return text(kind, required(name), "as " + name);
         }
         return kind instanceof Kind.OneOf words ? words.defaultValue() : "";
+    }
+
+    UtcTime time(String name) {
+        try {
+            return UtcTime.parse(text(name));
+        } catch (WorkloadException e) {
+            throw wrong(name, String.valueOf(e.getMessage()));
+        }
     }
 
     /// Null if the field is missing.

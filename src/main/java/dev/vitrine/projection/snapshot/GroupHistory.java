@@ -29,7 +29,8 @@ public record GroupHistory(
         List<Rebalance> rebalances,
         List<MemberPast> members,
         long unownedMs,
-        List<LagSeries> lags) {
+        List<LagSeries> lags,
+        OffsetResets resets) {
     /// How many holds of a group are kept; the oldest are dropped.
     public static final int HOLDS_MAX = 4_096;
 
@@ -59,7 +60,15 @@ public record GroupHistory(
     /// For a group without a history.
     public static final GroupHistory NONE =
             new GroupHistory(
-                    NEVER, List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
+                    NEVER,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    0,
+                    List.of(),
+                    OffsetResets.NONE);
 
     /// The visible state of a partition's ownership.
     public enum Ownership {

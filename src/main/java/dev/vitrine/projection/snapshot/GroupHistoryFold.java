@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /// The history of one group, from the events of its coordinator and of its members in the app.
 ///
@@ -45,6 +46,7 @@ public final class GroupHistoryFold implements Copyable {
     private GroupState state = GroupState.UNKNOWN;
     private int generation;
     private long unownedMs;
+    private OffsetResets resets = OffsetResets.NONE;
     private boolean rebalancing;
     private long rebalancingFromMs;
 
@@ -460,6 +462,11 @@ public final class GroupHistoryFold implements Copyable {
         }
     }
 
+    void changeResets(UnaryOperator<OffsetResets> change) {
+        view = null;
+        resets = change.apply(resets);
+    }
+
     // ---- lag -----------------------------------------------------------------------------------
 
     /// @param times how many samples have these values
@@ -520,7 +527,8 @@ public final class GroupHistoryFold implements Copyable {
                             lags.entrySet().stream()
                                     .map(entry ->
                                             new LagSeries(entry.getKey(), entry.getValue().view()))
-                                    .toList());
+                                    .toList(),
+                            resets);
             view = known;
         }
         return known;

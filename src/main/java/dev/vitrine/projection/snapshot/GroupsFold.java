@@ -20,9 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /// Consumer groups as their coordinators last reported them, and their lag.
 public final class GroupsFold implements Copyable {
+    /// The error with which a group that has members refuses a commit from outside.
+    private static final String HAS_MEMBERS = "UNKNOWN_MEMBER_ID";
+
     private final ActivityLog activity;
     private final TopicsFold topics;
     private final ClientRunsFold runs;
@@ -32,6 +36,9 @@ public final class GroupsFold implements Copyable {
 
     /// The histories of the groups with recent events, the most recent last.
     private final Map<String, GroupHistoryFold> pasts = new LinkedHashMap<>();
+
+    /// Commits that name no member, as those of an administrator.
+    private final OpenRequests resets = new OpenRequests();
 
     public GroupsFold(ActivityLog activity, TopicsFold topics, ClientRunsFold runs) {
         this.activity = activity;
@@ -179,6 +186,26 @@ public final class GroupsFold implements Copyable {
         GroupHistoryFold past = pasts.get(event.group());
         if (past != null && groups.containsKey(event.group())) {
             past.requested(event);
+            Event.Sender sender = event.sender();
+            if (RequestApi.of(event.api()) == RequestApi.OFFSET_COMMIT
+                    && sender != null
+                    && sender.memberId().isEmpty()) {
+                resets.received(event);
+            }
+        }
+    }
+
+    public void answered(Event.ResponseSent event) {
+        Event.RequestReceived reset = resets.answered(event);
+        if (reset != null && event.error().equals(HAS_MEMBERS)) {
+            changeResets(reset.group(), OffsetResets::andRefusal);
+        }
+    }
+
+    private void changeResets(String group, UnaryOperator<OffsetResets> change) {
+        GroupHistoryFold past = pasts.get(group);
+        if (past != null) {
+            past.changeResets(change);
         }
     }
 
@@ -243,8 +270,15 @@ public final class GroupsFold implements Copyable {
     public void committed(Event.OffsetCommitted event) {
         Group group = group(event.group());
         if (group != null && group.committed.size() < SnapshotLimits.GROUP_PARTITIONS_MAX) {
-            group.committed.put(
-                    new TopicPartition(event.topic(), event.partition()), event.offset());
+            TopicPartition id = new TopicPartition(event.topic(), event.partition());
+            long offset = event.offset();
+            Long before = group.committed.put(id, offset);
+            if (before != null && offset < before && group.members.isEmpty() && !event.found()) {
+                changeResets(
+                        group.name, all -> all.and(new OffsetResets.Rewind(id, before, offset)));
+            } else if (before == null || offset != before) {
+                changeResets(group.name, all -> all.without(id));
+            }
         }
     }
 

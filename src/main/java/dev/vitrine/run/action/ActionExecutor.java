@@ -227,8 +227,14 @@ public final class ActionExecutor {
             case Action.CrashClient(String client) -> workload.crash(client);
             case Action.PauseClient(String client) -> workload.pause(client);
             case Action.ResumeClient(String client) -> workload.resume(client);
-            case Action.Send(String producer, int records, int partition, var key, var value) ->
-                    workload.send(producer, records, partition, key, value);
+            case Action.Send(
+                            String producer,
+                            int records,
+                            int partition,
+                            var key,
+                            var value,
+                            var time) ->
+                    workload.send(producer, records, partition, key, value, time);
             case Action.DeleteKey(String producer, String key) -> workload.delete(producer, key);
             case Action.Transact(String producer, var call) -> workload.call(producer, call);
             case Action.OfProgram ofProgram -> program.accept(ofProgram);

@@ -266,6 +266,7 @@ final class ActionCommands {
                     case Position.Beginning() -> options.add("--to-earliest");
                     case Position.End() -> options.add("--to-latest");
                     case Position.At(long offset) -> options.add("--to-offset", offset);
+                    case Position.Time(var time) -> options.add("--to-datetime", time.withMillis());
                 };
         return kafka(
                 say("Sets the offsets of %s. The tool keeps them within the log.", offsets.group()),

@@ -62,9 +62,13 @@ record CommittedFlags(SignLines lines, boolean isNamed, StageOptions options) {
         if (flag == null && spare != null) {
             flag = draw(reader, texts, spare, null, lines::take);
         }
-        return flag == null && reader.committed() >= 0
-                ? draw(reader, List.of(brief), own, position, lines::take)
-                : flag;
+        if (flag == null && reader.committed() >= 0) {
+            flag = draw(reader, List.of(brief), own, position, lines::take);
+        }
+        if (flag != null) {
+            new ResetMarks(lines, reader, flag).draw(options);
+        }
+        return flag;
     }
 
     /// The text with what follows from it, where the other signs do not show that.

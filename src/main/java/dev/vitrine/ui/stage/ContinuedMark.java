@@ -39,7 +39,7 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
     private boolean draw(@Nullable Box line) {
         Readings.Break last = readings.lastBreak();
         OffsetWindow window = lines.track().window();
-        if (last == null || line == null || !window.shows(readings.began(last))) {
+        if (last == null || line == null || isOutdated() || !window.shows(readings.began(last))) {
             return false;
         }
         long offset = readings.began(last);
@@ -55,6 +55,12 @@ record ContinuedMark(SignLines lines, Readings readings, boolean knowsCommits) {
             }
         }
         return false;
+    }
+
+    /// After a reset the group will continue elsewhere.
+    private boolean isOutdated() {
+        return readings.reader().group().past().resets().rewinds().stream()
+                .anyMatch(each -> each.id().equals(lines.log().row().log().id()));
     }
 
     /// From the longest to the shortest.

@@ -245,6 +245,7 @@ final class ReaderMarks {
         if (isHeldBack(log.row().log()) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
             lastStableOffset(lines, lines.below(Math.max(1, groups.size())));
         }
+        new RecordTimes(lines, content).draw(cells);
         RecordWords words = new RecordWords(lines);
         Box above = lines.above();
         Box ofLog = above == null || groups.isEmpty() ? lines.below(0) : above;

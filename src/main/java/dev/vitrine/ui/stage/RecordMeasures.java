@@ -91,7 +91,10 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
 
     /// From the cells to the marks of the readers. The epochs take the first line.
     static double belowCells(StageContent content) {
-        return READ + OFFSETS + (content.options().coloursEpochs() ? MARK : 0);
+        return READ
+                + OFFSETS
+                + (content.options().coloursEpochs() ? MARK : 0)
+                + RecordTimes.height(content);
     }
 
     private static double title(StageContent content) {

@@ -141,6 +141,10 @@ final class TurnButtons {
                                         offsets.group(), offsets.place());
                         case Position.End() ->
                                 say("Set %s to the end of %s", offsets.group(), offsets.place());
+                        case Position.Time(var time) ->
+                                say(
+                                        "Set %s to %s UTC in %s",
+                                        offsets.group(), time.timeOfDay(), offsets.place());
                         case Position.At(long offset) ->
                                 say(
                                         "Set %s to offset %s of %s",

@@ -26,6 +26,7 @@ import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
 import dev.vitrine.workload.TransactionCall;
+import dev.vitrine.workload.UtcTime;
 
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +99,7 @@ final class LessonWriterTest {
                                 ConsumerPlan.of("billing", "billing", "orders")
                                         .withOutput(new Output("order", "billing"))),
                         new Action.Send("shop", 5, 1),
+                        new Action.Send("shop", 1, 0, "", "", UtcTime.parse("2025-03-03T08:30:05")),
                         new Action.Send("shop", 5, LessonProducer.AS_PLANNED),
                         new Action.Send("shop", 1, 0, "a", "3 salads"),
                         new Action.DeleteKey("shop", "a"),
@@ -131,6 +133,13 @@ final class LessonWriterTest {
                                         new Position.Beginning())),
                         new Action.SetOffsets(
                                 new NewOffsets("tills", "orders", 0, new Position.End())),
+                        new Action.SetOffsets(
+                                new NewOffsets(
+                                        "tills",
+                                        "orders",
+                                        0,
+                                        new Position.Time(UtcTime.parse("2026-12-01T10:00")),
+                                        true)),
                         new Action.SetOffsets(
                                 new NewOffsets("new", "orders", 1, new Position.At(5))),
                         new Action.DeleteTopic("orders"),

@@ -20,6 +20,7 @@ import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
+import dev.vitrine.workload.UtcTime;
 
 import org.apache.kafka.common.utils.internals.Exit;
 import org.junit.jupiter.api.Tag;
@@ -181,6 +182,12 @@ final class ActionCommandsTest {
             assertSame(
                     window,
                     tool,
+                    new Action.SetOffsets(
+                            new NewOffsets(
+                                    GROUP,
+                                    TOPIC,
+                                    0,
+                                    new Position.Time(UtcTime.parse("2020-01-01T10:00")))),
                     new Action.SetOffsets(new NewOffsets(GROUP, TOPIC, 0, new Position.At(1))),
                     new Action.SetOffsets(
                             new NewOffsets(

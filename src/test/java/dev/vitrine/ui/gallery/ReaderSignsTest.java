@@ -20,6 +20,7 @@ import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.workload.UtcTime;
 
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +94,55 @@ class ReaderSignsTest {
 
     private Box cell(long offset) {
         return draw().element("cell-orders-0@1-" + offset).bounds();
+    }
+
+    /// A script knows no seek and no reset, so it takes a lower commit for impossible.
+    private void commitBackwards(long offset) {
+        long now = script.nowMs();
+        script.impossible(
+                new Event.OffsetCommitted(1, now, "kitchen", "orders", 0, offset, now, false));
+    }
+
+    private void referTo(Sign sign) {
+        references.add(new Reference("", "it", "", true, sign.word(), sign, List.of(), null));
+    }
+
+    @Test
+    void timesStandBelowTheCellsWhileATextRefersToThem() {
+        assertThat(signs(Sign.TIMES)).isEmpty();
+
+        referTo(Sign.TIMES);
+
+        assertThat(texts(Sign.TIMES))
+                .containsExactly(new UtcTime(ClusterScript.START_MS).timeOfDay());
+        assertThat(signs(Sign.TIMES).getLast().bounds().y()).isGreaterThan(cell(9).bottom());
+    }
+
+    @Test
+    void arrowLeadsFromTheFormerOffsetToTheFlagUntilTheNextCommit() {
+        referTo(Sign.RESET);
+        script.commit("kitchen", ORDERS, 8);
+        script.group(1, "kitchen", "classic", "Empty", 2, "", List.of());
+        commitBackwards(1);
+
+        DrawnElement arrow = signs(Sign.RESET).getFirst();
+        assertThat(arrow.text()).startsWith("before").endsWith(": 8");
+        assertThat(arrow.bounds().x())
+                .isGreaterThan(signs(Sign.COMMITTED).getFirst().bounds().right());
+
+        script.commit("kitchen", ORDERS, 2);
+        assertThat(signs(Sign.RESET)).isEmpty();
+    }
+
+    @Test
+    void lowerCommitOfAMemberIsNoReset() {
+        referTo(Sign.RESET);
+        referTo(Sign.RESET_REFUSED);
+        script.commit("kitchen", ORDERS, 8);
+        commitBackwards(1);
+
+        assertThat(signs(Sign.RESET)).isEmpty();
+        assertThat(signs(Sign.RESET_REFUSED)).isEmpty();
     }
 
     @Test
