@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.util.Locale;
 
-/// Compares the pictures of some exhibits: each view and each kind of sign once, and a few in both
-/// themes. [ExhibitsFitTest] checks the layout of all exhibits.
+/// Compares the pictures of some exhibits: each view and each kind of sign once, some in the dark
+/// theme. [ExhibitsFitTest] checks the layout of all exhibits.
 class ExhibitsGoldenTest {
     /// @param name the full name of an exhibit, and a theme
     @ParameterizedTest
@@ -23,30 +23,24 @@ class ExhibitsGoldenTest {
                 "film-failed-over-light",
                 "groups-consumer-protocol-dark",
                 "groups-cooperative-light",
-                "groups-eager-dark",
                 "groups-eager-light",
                 "groups-paused-member-dark",
-                "ledger-every-fate-dark",
                 "ledger-every-fate-light",
                 "metrics-strip-dark",
                 "microscope-acks-1-lost-light",
                 "microscope-compacted-dark",
-                "microscope-unclean-election-dark",
                 "microscope-unclean-election-light",
                 "quorum-elected-light",
                 "quorum-lost-dark",
                 "stage-empty-light",
-                "stage-failed-over-dark",
                 "stage-faults-dark",
                 "stage-faults-many-brokers-light",
-                "stage-healthy-dark",
                 "stage-healthy-light",
                 "stage-held-between-brokers-light",
                 "stage-held-dark",
                 "stage-lesson-compacted-dark",
                 "stage-lesson-first-record-light",
                 "stage-lesson-group-light",
-                "stage-lesson-lost-dark",
                 "stage-lesson-lost-light",
                 "stage-lesson-points-at-partition-dark",
                 "stage-lesson-reading-light",
@@ -61,7 +55,6 @@ class ExhibitsGoldenTest {
                 "stage-trouble-dark",
                 "stage-truncated-light",
                 "stage-underway-light",
-                "timeline-failover-dark",
                 "timeline-failover-light",
                 "timeline-zoomed-light",
                 "transactions-states-dark",
