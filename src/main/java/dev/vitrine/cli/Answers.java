@@ -49,6 +49,12 @@ final class Answers implements Callable<Integer> {
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
+    private static final Pattern INPUT_NAME = Pattern.compile("(?i).*\\.(json|zip)");
+
+    /// The names of hidden files and folders, also those that only Windows and macOS hide.
+    private static final Pattern HIDDEN =
+            Pattern.compile("(?i)\\..+|desktop\\.ini|thumbs\\.db|__MACOSX");
+
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
@@ -86,6 +92,10 @@ final class Answers implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (csv != null && Files.exists(csv) && isInput(csv)) {
+            throw new CommandException(
+                    "--csv would replace " + csv + "; name a table, as in --csv class.csv");
+        }
         files = files.stream().flatMap(each -> filesIn(each).stream()).toList();
         for (Path file : Stream.concat(files.stream(), lessons.stream()).toList()) {
             if (!Files.isRegularFile(file)) {
@@ -122,6 +132,11 @@ final class Answers implements Callable<Integer> {
         return mistakes.isEmpty() ? 0 : ExitCodes.FAILED;
     }
 
+    /// Whether a file can be that of a student, a lesson or a course.
+    private static boolean isInput(Path file) {
+        return INPUT_NAME.matcher(String.valueOf(file.getFileName())).matches();
+    }
+
     /// Learning platforms unpack to a folder for each student. Hidden files are left out.
     private List<Path> filesIn(Path path) {
         if (!Files.isDirectory(path)) {
@@ -135,7 +150,7 @@ final class Answers implements Callable<Integer> {
             List<Path> found =
                     all.stream()
                             .filter(Files::isRegularFile)
-                            .filter(this::isHandedIn)
+                            .filter(file -> !isTable(file) && !isHidden(file, path))
                             .sorted()
                             .toList();
             if (found.isEmpty()) {
@@ -148,13 +163,21 @@ final class Answers implements Callable<Integer> {
         }
     }
 
-    private boolean isHandedIn(Path file) {
-        boolean isTable =
-                csv != null
-                        && file.toAbsolutePath()
-                                .normalize()
-                                .equals(csv.toAbsolutePath().normalize());
-        return !isTable && !String.valueOf(file.getFileName()).startsWith(".");
+    private boolean isTable(Path file) {
+        return csv != null && absolute(file).equals(absolute(csv));
+    }
+
+    private static boolean isHidden(Path file, Path folder) {
+        for (Path name : absolute(folder).relativize(absolute(file))) {
+            if (HIDDEN.matcher(name.toString()).matches()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 
     /// @throws LessonFileException if the course has a mistake

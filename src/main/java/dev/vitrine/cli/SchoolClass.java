@@ -1,5 +1,9 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.lesson.file.AnswerSheet.Tests;
+
+import dev.vitrine.lesson.file.AnswerSheet.Solution;
+
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
 
@@ -85,7 +89,27 @@ final class SchoolClass {
         boolean isLater =
                 other.date() != null && (one.date() == null || other.date().isAfter(one.date()));
         AnswerSheet latest = isLater ? other : one;
-        return latest.signed(one.name(), latest.date()).withAnswers(List.copyOf(answers.values()));
+        List<AnswerSheet> inOrder = List.of(isLater ? one : other, latest);
+        Set<String> finished = new LinkedHashSet<>();
+        Map<String, Solution> solutions = new LinkedHashMap<>();
+        Map<String, Tests> best = new LinkedHashMap<>();
+        for (AnswerSheet sheet : inOrder) {
+            finished.addAll(sheet.finished());
+            sheet.challenges().forEach(each -> solutions.put(each.lesson(), each));
+            sheet.exercises().forEach(each -> best.merge(each.lesson(), each, SchoolClass::better));
+        }
+        return new AnswerSheet(
+                one.name(),
+                latest.course(),
+                latest.date(),
+                List.copyOf(answers.values()),
+                List.copyOf(finished),
+                List.copyOf(solutions.values()),
+                List.copyOf(best.values()));
+    }
+
+    private static Tests better(Tests earlier, Tests later) {
+        return earlier.passed() > later.passed() ? earlier : later;
     }
 
     List<Student> students() {

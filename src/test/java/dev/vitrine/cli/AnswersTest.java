@@ -143,6 +143,55 @@ final class AnswersTest {
         assertThat(err.toString()).startsWith("Left out: notes.txt").contains("sub)");
     }
 
+    private void work(String date, String lesson, int passed) throws IOException {
+        var sheet =
+                new AnswerSheet(
+                        "Ann",
+                        "",
+                        OffsetDateTime.parse(date + "T10:00:01Z"),
+                        List.of(),
+                        List.of(lesson, "both"),
+                        List.of(new AnswerSheet.Solution(lesson, Map.of("shop acks", "all"))),
+                        List.of(new AnswerSheet.Tests("e", passed, 3)));
+        Files.writeString(folder.resolve(date + ".json"), sheet.write());
+    }
+
+    @Test
+    void workFromTwoComputersIsAddedUp() throws IOException {
+        work("2026-10-05", "lab", 3);
+        work("2026-10-06", "home", 1);
+        Path csv = folder.resolve("class.csv");
+
+        assertThat(answers(folder.toString(), "--csv", csv.toString())).isZero();
+
+        assertThat(Files.readAllLines(csv).getLast().replace(';', ','))
+                .startsWith("Ann,2026-10-06T10:00:01Z,0,0,3,2,3,");
+    }
+
+    /// As in `answers --csv *.json`, where the name of the table is missing.
+    @Test
+    void tableDoesNotReplaceTheFileOfAStudent() throws IOException {
+        String ann = sheet("Ann", answer("1.1", "5", true));
+        String ben = sheet("Ben", answer("1.1", "5", true));
+        String before = Files.readString(Path.of(ann));
+
+        assertThat(answers("--csv", ann, ben)).isEqualTo(ExitCodes.REJECTED);
+
+        assertThat(Path.of(ann)).content().isEqualTo(before);
+        assertThat(err.toString()).contains("Ann.json", "class.csv");
+    }
+
+    @Test
+    void filesOfTheOperatingSystemAreNoMistake() throws IOException {
+        sheet("Ann", answer("1.1", "5", true));
+        Files.createDirectory(folder.resolve(".git"));
+        for (String name : List.of("desktop.ini", "Thumbs.db", ".git/HEAD")) {
+            Files.writeString(folder.resolve(name), "x");
+        }
+
+        assertThat(answers(folder.toString())).as(err.toString()).isZero();
+    }
+
     /// One broken file must not keep a teacher from reading the others.
     @Test
     void brokenFilesAreLeftOut() throws IOException {
