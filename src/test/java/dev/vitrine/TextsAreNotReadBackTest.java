@@ -61,6 +61,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("projection.snapshot.ClientsFold", "the prefix of hidden clients"),
                     Map.entry("projection.snapshot.ConfigResource", "the name of a resource"),
                     Map.entry("projection.snapshot.DeliveriesFold", "Kafka's name of an error"),
+                    Map.entry("projection.snapshot.GroupsFold", "Kafka's name of an error"),
                     Map.entry("projection.snapshot.RequestApi", "the names of its own constants"),
                     Map.entry(
                             "projection.snapshot.Snapshot",

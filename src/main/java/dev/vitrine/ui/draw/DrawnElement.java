@@ -89,4 +89,9 @@ public record DrawnElement(
     public DrawnElement with(@Nullable Value other) {
         return new DrawnElement(id, role, text, state, tip, bounds, subject, action, other);
     }
+
+    /// The same element in another place, with a prefix before its id.
+    public DrawnElement copy(String prefix, Box place) {
+        return new DrawnElement(prefix + id, role, text, state, tip, place, subject, action, value);
+    }
 }

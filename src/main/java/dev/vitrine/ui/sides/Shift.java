@@ -3,7 +3,6 @@ package dev.vitrine.ui.sides;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 
 import java.util.List;
@@ -13,19 +12,7 @@ record Shift(double dx, double dy) {
     /// @param prefix keeps the ids of the elements unique
     void copy(Drawing from, String prefix, DrawingBuilder to) {
         from.shapes().forEach(shape -> to.add(of(shape)));
-        for (DrawnElement e : from.elements()) {
-            to.add(
-                    new DrawnElement(
-                            prefix + e.id(),
-                            e.role(),
-                            e.text(),
-                            e.state(),
-                            e.tip(),
-                            of(e.bounds()),
-                            e.subject(),
-                            e.action(),
-                            e.value()));
-        }
+        from.elements().forEach(each -> to.add(each.copy(prefix, of(each.bounds()))));
     }
 
     private Box of(Box box) {
