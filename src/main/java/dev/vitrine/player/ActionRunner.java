@@ -1,5 +1,7 @@
 package dev.vitrine.player;
 
+import dev.vitrine.run.action.CommandRunner;
+
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.TimeCommand;
 import dev.vitrine.lesson.Action;
@@ -163,7 +165,7 @@ final class ActionRunner {
                 unawaited.add(effect);
                 return;
             }
-            await(action.text(), effect);
+            await(action, effect);
         }
         // The next action may need the new topic or broker.
         if (action instanceof Action.CreateTopic(TopicPlan topic)) {
@@ -205,16 +207,19 @@ final class ActionRunner {
                         .allMatch(client -> client != null && !client.isHere());
     }
 
-    private static void await(String words, CompletableFuture<Void> effect)
+    private static void await(Action action, CompletableFuture<Void> effect)
             throws InterruptedException {
+        String words = action.text();
+        long runMs = action instanceof Action.Command ? CommandRunner.RUN_MAX.toMillis() : 0;
+        long msMax = runMs + EFFECT_MS_MAX;
         try {
-            TimeLimit.get(effect, EFFECT_MS_MAX);
+            TimeLimit.get(effect, msMax);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new LessonFailedException("\"" + words + "\" failed: " + cause.getMessage());
         } catch (TimeoutException e) {
             throw new LessonFailedException(
-                    "\"" + words + "\" had no effect within " + EFFECT_MS_MAX + " ms");
+                    "\"" + words + "\" had no effect within " + msMax + " ms");
         }
     }
 

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeoutException;
 /// Runs the commands of a lesson on its cluster, and keeps their output until it is shown. Any
 /// thread may call.
 public final class CommandRunner implements AutoCloseable {
-    /// How long a command may run, in real time.
-    static final Duration RUN_MAX = Duration.ofSeconds(25);
+    /// How long a command may run, in real time. A busy computer needs long to start Java.
+    public static final Duration RUN_MAX = Duration.ofSeconds(90);
 
     /// The most commands that run at the same time, and the most outputs that are kept.
     private static final int COMMANDS_MAX = 8;
