@@ -1,11 +1,9 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.lesson.file.AnswerSheet.Tests;
-
-import dev.vitrine.lesson.file.AnswerSheet.Solution;
-
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
+import dev.vitrine.lesson.file.AnswerSheet.Solution;
+import dev.vitrine.lesson.file.AnswerSheet.Tests;
 
 import java.nio.file.Path;
 import java.text.Normalizer;

@@ -1,7 +1,5 @@
 package dev.vitrine.player;
 
-import dev.vitrine.run.action.CommandRunner;
-
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.TimeCommand;
 import dev.vitrine.lesson.Action;
@@ -15,6 +13,7 @@ import dev.vitrine.player.ActionEffects.Effect;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.run.action.ActionExecutor;
+import dev.vitrine.run.action.CommandRunner;
 import dev.vitrine.workload.NewOffsets;
 
 import java.time.Duration;

@@ -24,7 +24,8 @@ import java.util.Map;
 class LessonStreamsTest {
     private static final ConsumerPlan PLAN =
             ConsumerPlan.of("tally", "tally", "orders")
-                    .withOutput(new Output("", "", CountsBy.KEY));
+                    .withOutput(new Output("", "", CountsBy.KEY))
+                    .withDefaults(Map.of("session.timeout.ms", "6000"));
 
     private static boolean has(Snapshot now, Count count) {
         var client = now.client("tally");
