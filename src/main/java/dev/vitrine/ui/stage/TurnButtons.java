@@ -44,7 +44,7 @@ final class TurnButtons {
         };
     }
 
-    private static @Nullable Fault fault(Action action) {
+    static @Nullable Fault fault(Action action) {
         if (action instanceof Action.Break(var template)) {
             try {
                 return template.fault();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.ClientKind;
 import dev.vitrine.event.Reason;
+import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
@@ -74,7 +75,12 @@ final class TurnSentencesTest {
         return new TreeSet<>(QUOTED.matcher(sentence).results().map(at -> at.group(1)).toList());
     }
 
-    /// Runs the actions, and collects the words on their buttons. Those of brokers have only signs.
+    private static boolean isCleanStop(Action action) {
+        return TurnButtons.fault(action) instanceof Fault.Stop;
+    }
+
+    /// Runs the actions, and collects the words on their buttons. The buttons on a broker's card
+    /// have only signs.
     private static Set<String> buttons(Step step, Projector clients) {
         Set<String> words = new TreeSet<>();
         for (Action action : step.actions()) {
@@ -82,7 +88,7 @@ final class TurnSentencesTest {
             List<TurnControl> controls = TurnControl.of(turn, clients.snapshot());
             if (!controls.isEmpty()) {
                 words.add(controls.getFirst().words());
-            } else if (!(action instanceof Action.Break)) {
+            } else if (!(action instanceof Action.Break) || isCleanStop(action)) {
                 words.add(TurnButtons.text(action));
             }
             run(action, clients);
