@@ -26,10 +26,15 @@ import java.util.stream.Stream;
 ///   it. Null for a change by replacement
 /// @param replace texts of the lesson file and their replacements; each text must occur exactly
 ///   once, ignoring line breaks
+/// @param keepsLimits true if all waits still end, and may take long: Kafka Streams starts slowly
+///   on a busy computer. Null to shorten them
 /// @param fails all facts that must fail; empty if they are not known yet
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record Mutation(
-        @Nullable String without, @Nullable Map<String, String> replace, List<String> fails) {
+        @Nullable String without,
+        @Nullable Map<String, String> replace,
+        @Nullable Boolean keepsLimits,
+        List<String> fails) {
     /// The time limit for conditions that will not become true, in the cluster's time.
     private static final long PATIENCE_MS = 10_000;
 
@@ -37,11 +42,11 @@ record Mutation(
     private static final long PATIENCE_WITHOUT_MS = 2_000;
 
     static Mutation without(String step) {
-        return new Mutation(step, null, List.of());
+        return new Mutation(step, null, null, List.of());
     }
 
     Mutation failing(List<String> facts) {
-        return new Mutation(without, replace, facts);
+        return new Mutation(without, replace, keepsLimits, facts);
     }
 
     @Override
@@ -138,6 +143,7 @@ record Mutation(
             if (number.equals(without)) {
                 player.setWaitMsMax(PATIENCE_WITHOUT_MS);
             } else if (without == null
+                    && !Boolean.TRUE.equals(keepsLimits)
                     && (fails.isEmpty() || fails.getFirst().startsWith(number + "."))) {
                 player.setWaitMsMax(PATIENCE_MS);
             }
