@@ -1,6 +1,7 @@
 package dev.vitrine.exercise;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -79,11 +80,27 @@ final class ExamplePrograms {
         TestResult training =
                 new ExerciseRun(
                                 exercise("one-bill"),
-                                java("-XX:ArchiveClassesAtExit=programs.jsa", "Training"),
+                                java("-XX:DumpLoadedClassList=programs.txt", "Training"),
                                 config -> config,
                                 new TestListener() {})
                         .run(1);
         assertThat(training.verdict()).as("%s", training).isEqualTo(Verdict.ENDED_EARLY);
+        writeArchive();
+    }
+
+    /// This takes longer than the training, so it must not count towards the exercise's time limit.
+    private void writeArchive() throws IOException, InterruptedException {
+        List<String> words =
+                new ArrayList<>(java("-XX:SharedArchiveFile=programs.jsa", "Training").words());
+        words.addAll(1, List.of("-Xshare:dump", "-XX:SharedClassListFile=programs.txt"));
+        Path log = work.resolve("archive.log");
+        Process dump =
+                new ProcessBuilder(words)
+                        .directory(work.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        assertThat(dump.waitFor()).as(() -> contentOf(log.toFile())).isZero();
     }
 
     static List<Example> all() throws IOException {
