@@ -166,6 +166,10 @@ public final class LessonConsumer extends ReadingClient {
         }
         failed.close();
         if (output != null) {
+            if (crashing) {
+                // This thread can be faster than the one that ends it. A close would abort.
+                output.crash();
+            }
             output.close(why);
         }
         Report last = new Report(ledger.consumed(plan.name()), Map.of());

@@ -359,7 +359,7 @@ public final class LessonProducer {
             }
         }
         transactions.close();
-        close(Duration.ofMillis(STOP_MS_MAX));
+        close(crashing ? Duration.ZERO : Duration.ofMillis(STOP_MS_MAX));
         emit(ledger.produced(plan.name()), List.of());
         synchronized (lock) {
             stopping = true;
