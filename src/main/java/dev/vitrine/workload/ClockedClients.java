@@ -6,6 +6,7 @@ import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.clients.GroupRebalanceConfig;
 import org.apache.kafka.clients.GroupRebalanceConfig.ProtocolType;
 import org.apache.kafka.clients.KafkaClient;
+import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.NodeApiVersions;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -282,6 +283,12 @@ final class ClockedClients {
             time.expireTimeouts();
             wait = FORCED_CLOSE;
         }
+    }
+
+    /// Whether a producer has the partitions of a topic in its metadata. Never blocks.
+    static boolean knows(Producer<?, ?> made, String topic) {
+        Metadata metadata = (Metadata) field(KafkaProducer.class, "metadata", made);
+        return metadata.fetch().partitionCountForTopic(topic) != null;
     }
 
     // ---- the end of a consumer -----------------------------------------------------------------

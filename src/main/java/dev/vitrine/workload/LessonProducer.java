@@ -523,6 +523,10 @@ public final class LessonProducer {
             return;
         }
         belief.markChecked();
+        // A producer that reaches no broker forgets its topics. Asking would block the next send.
+        if (!ClockedClients.knows(kafka, plan.topic())) {
+            return;
+        }
         try {
             belief.emit(
                     Map.of(
