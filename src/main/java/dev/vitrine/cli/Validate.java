@@ -1,8 +1,7 @@
 package dev.vitrine.cli;
 
-import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonValidator;
 import dev.vitrine.lesson.file.LessonValidator.Result;
 import dev.vitrine.lesson.file.OwnCourse;
@@ -18,6 +17,8 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /// `validate FILE...`: checks lessons, their translations and the course.
@@ -40,6 +41,8 @@ final class Validate implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
+    private boolean hasDiagnosis;
+
     @Override
     public Integer call() {
         for (Path file : files) {
@@ -54,41 +57,67 @@ final class Validate implements Callable<Integer> {
         for (Path file : files) {
             // In `validate *.json` the other arguments name the lessons.
             boolean isOneOfMany = files.size() > 1 && file.endsWith("course.json");
-            wrong += OwnCourse.isOne(file) && !isOneOfMany ? checkCourse(file) : check(file, file);
+            boolean isCourse = OwnCourse.isOne(file) && !isOneOfMany;
+            wrong += isCourse ? checkCourse(file) : checkFile(file);
         }
         spec.commandLine().getOut().flush();
+        if (wrong == 0 && hidden.isGiven() && !hasDiagnosis) {
+            throw new CommandException("--case needs a diagnosis, and none was checked");
+        }
         return wrong == 0 ? 0 : ExitCodes.FAILED;
     }
 
     /// @return the number of files with a mistake
     private int checkCourse(Path source) {
-        List<Path> all;
         try {
-            all = OwnCourse.filesToCheck(source, LessonLibrary.shipped(LessonLibrary.ENGLISH));
+            LessonLibrary shipped = LessonLibrary.shipped(LessonLibrary.ENGLISH);
+            List<Path> all = OwnCourse.filesToCheck(source, shipped);
+            Path folder = all.getFirst().resolveSibling("");
+            int wrong =
+                    all.stream()
+                            .mapToInt(
+                                    file -> check(file, folder.relativize(file)).isEmpty() ? 1 : 0)
+                            .sum();
+            if (wrong == 0 && hidden.isGiven()) {
+                // The course may also name a diagnosis of Vitrine's.
+                LessonLibrary course = OwnCourse.open(source, shipped);
+                course.files().stream()
+                        .map(course::read)
+                        .forEach(each -> printCase(each, " of " + each.id()));
+            }
+            return wrong;
         } catch (LessonFileException e) {
             spec.commandLine().getErr().println(e.getMessage());
             return 1;
         }
-        Path folder = all.getFirst().resolveSibling("");
-        return all.stream().mapToInt(file -> check(file, folder.relativize(file))).sum();
     }
 
     /// @return 1 if the file has a mistake, otherwise 0
-    private int check(Path file, Path shown) {
+    private int checkFile(Path file) {
+        Optional<Result> result = check(file, file);
+        result.map(Result::lesson).ifPresent(lesson -> printCase(lesson, ""));
+        return result.isEmpty() ? 1 : 0;
+    }
+
+    /// @return empty if the file has a mistake
+    private Optional<Result> check(Path file, Path shown) {
         PrintWriter out = spec.commandLine().getOut();
         try {
             Result result = LessonValidator.read(file);
             out.println(shown + ": " + result.text());
             result.warnings().forEach(out::println);
-            Diagnosis diagnosis =
-                    hidden.isGiven() ? hidden.of(LessonReader.read(file)).diagnosis() : null;
-            if (diagnosis != null) {
-                out.println("Case " + diagnosis.number() + ": " + diagnosis.chosen().cause());
-            }
-            return 0;
+            return Optional.of(result);
         } catch (LessonFileException e) {
             spec.commandLine().getErr().println(e.getMessage());
-            return 1;
+            return Optional.empty();
+        }
+    }
+
+    private void printCase(Lesson lesson, String whose) {
+        if (hidden.isGiven() && lesson.diagnosis() != null) {
+            hasDiagnosis = true;
+            String cause = Objects.requireNonNull(hidden.of(lesson).diagnosis()).chosen().cause();
+            spec.commandLine().getOut().println("Case " + hidden.number() + whose + ": " + cause);
         }
     }
 }

@@ -9,6 +9,8 @@ import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.lesson.json.SpellingSuggestion;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,10 +26,12 @@ public final class LessonValidator {
     private final Path file;
     private final String source;
     private final List<String> warnings = new ArrayList<>();
+    private @Nullable Lesson lesson;
 
     /// @param text what kind of file it is, such as `a lesson of 2 chapters, …`
     /// @param warnings warnings with their positions
-    public record Result(String text, List<String> warnings) {}
+    /// @param lesson null for another kind of file
+    public record Result(String text, List<String> warnings, @Nullable Lesson lesson) {}
 
     private LessonValidator(Path file) {
         this.file = file;
@@ -43,7 +47,7 @@ public final class LessonValidator {
     public static Result read(Path file, String text) {
         LessonValidator reader = new LessonValidator(file);
         String description = reader.read(text);
-        return new Result(description, List.copyOf(reader.warnings));
+        return new Result(description, List.copyOf(reader.warnings), reader.lesson);
     }
 
     private String read(String text) {
@@ -106,6 +110,7 @@ public final class LessonValidator {
     private String lesson(String text) {
         Json json = Json.parse(source, text);
         Lesson read = LessonReader.read(source, json, warnings::add);
+        lesson = read;
         warnings.addAll(LessonLinter.of(source, read, json));
         checkOwnTerms(read, json);
         if (read.exercise() != null) {

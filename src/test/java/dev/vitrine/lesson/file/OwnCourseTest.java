@@ -191,6 +191,27 @@ final class OwnCourseTest {
     }
 
     @Test
+    void validateNamesTheCaseOfEachDiagnosisInACourse() throws IOException {
+        StringWriter text = new StringWriter();
+        StringWriter errors = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        PrintWriter err = new PrintWriter(errors);
+        files.put("course.json", COURSE.replace("same-key", "what-is-wrong"));
+
+        int code = VitrineCommand.run(out, err, "validate", written().toString(), "--case", "8");
+
+        assertThat(errors.toString()).isEmpty();
+        assertThat(code).isZero();
+        assertThat(text.toString()).containsOnlyOnce("Case 8 of what-is-wrong: ");
+
+        files.put("course.json", COURSE);
+
+        assertThat(VitrineCommand.run(out, err, "validate", written().toString(), "--case", "8"))
+                .isEqualTo(2);
+        assertThat(errors.toString()).startsWith("--case needs a diagnosis").hasLineCount(1);
+    }
+
+    @Test
     void validateChecksAllFilesOfACourse() throws IOException {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
