@@ -145,6 +145,8 @@ final class CourseCheck {
                 unchecked.add(name + ": the challenge does not offer " + solution.settings());
             } else if (runs.of(lesson, solution.settings()).passed()) {
                 solved.add(solution);
+            } else if (runs.of(lesson, solution.settings()).isUndecided()) {
+                unchecked.add(name + ": its test stopped early with " + solution.settings());
             } else {
                 corrected.add(name + " fails its test with " + solution.settings());
             }

@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
@@ -16,9 +17,14 @@ import java.util.function.Consumer;
 
 /// Plays the teacher's lessons without a window. Equal runs are played once.
 final class CourseRuns {
+    /// @param isUndecided whether it stopped early, before any fact failed
     /// @param answers the right answers by step: the index of the choice, the number or the broker
     /// @param tested the settings with which the test of a challenge began
-    record Run(boolean passed, Map<String, Long> answers, Map<String, String> tested) {}
+    record Run(
+            boolean passed,
+            boolean isUndecided,
+            Map<String, Long> answers,
+            Map<String, String> tested) {}
 
     private record Key(String lesson, Map<String, String> settings) {}
 
@@ -46,11 +52,13 @@ final class CourseRuns {
         progress.accept("Playing " + lesson.id() + (settings.isEmpty() ? "" : " " + settings));
         Listener heard = new Listener(settings);
         boolean passed = false;
+        boolean failed = false;
         String broken;
         try (Player player = Player.open(lesson, lesson.timings(), new EventHub(), same -> same)) {
             player.setHurrying(true);
             Outcome outcome = player.play(heard);
             passed = outcome.passed();
+            failed = outcome.wrong().stream().anyMatch(FactResult::reached);
             broken = outcome.broken();
         } catch (CompletionException e) {
             broken = "the cluster refused a setting";
@@ -61,7 +69,7 @@ final class CourseRuns {
         if (!broken.isEmpty()) {
             progress.accept("warning: " + lesson.id() + " stopped: " + broken);
         }
-        return new Run(passed, heard.answers, heard.tested);
+        return new Run(passed, !broken.isEmpty() && !failed, heard.answers, heard.tested);
     }
 
     private static final class Listener implements Audience {

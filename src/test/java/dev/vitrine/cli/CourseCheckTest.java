@@ -156,6 +156,20 @@ final class CourseCheckTest {
     }
 
     @Test
+    void solutionWhoseRunStopsIsNotChecked() throws IOException {
+        String inVain = "\"wait\": [{ \"until\": \"not up(1)\" }], \"expect\"";
+        Files.writeString(
+                folder.resolve("course/grow.json"), CHALLENGE.replace("\"expect\"", inVain));
+        handIn("Ann", List.of(new Solution("grow", Map.of("orders partitions", "3"))));
+
+        check(folder.resolve("course"));
+
+        assertThat(out.toString())
+                .contains("Not checked for 1 student: grow: its test stopped")
+                .doesNotContain("fails its test");
+    }
+
+    @Test
     void judgesADiagnosisByItsCase() throws IOException {
         LessonLibrary shipped = LessonLibrary.shipped(LessonLibrary.ENGLISH);
         Lesson lesson = shipped.read(shipped.find("what-is-wrong").orElseThrow()).inCase(8);
