@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vitrine.cli.VitrineCommand;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
@@ -26,11 +27,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// A student opens a teacher's course and hands in, and the teacher sums up the class.
+/// A student opens a teacher's course and hands in, and the teacher sums up the class. The student
+/// takes one lesson, or all eight with `-Dlessons=all`.
 @Tag("slow")
 final class OwnCourseJourneyTest {
     private static final int STUDENTS = 30;
@@ -62,11 +65,18 @@ final class OwnCourseJourneyTest {
         Path saved = folder.resolve("saved.json");
         LessonLibrary shipped = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         StartOptions start = new StartOptions(3, 0, null, null, 1, null, null, true, null);
+        List<String> taken = new ArrayList<>(List.of("one"));
         try (OpenWindow open = OpenWindow.with(start, OwnCourse.open(packed("a.zip"), shipped))) {
             Await.until("the course", () -> listed(open).size() == 8);
             assertThat(Fx.on(() -> listed(open))).startsWith("one", "first-record");
             open.startFromCourse("one");
             answer(open);
+            if ("all".equals(System.getProperty("lessons"))) {
+                for (String id : Fx.on(() -> listed(open)).subList(1, 8)) {
+                    takeNext(open, id);
+                    taken.add(id);
+                }
+            }
             open.means(saved);
             Fx.on(() -> {
                 ((TextField) open.node("#student-name")).setText("Ann");
@@ -86,7 +96,7 @@ final class OwnCourseJourneyTest {
             open.choose("#more-lessons", "open-course");
             Await.until("the new version", () -> listed(open).size() == 8);
             assertThat(Fx.on(() -> open.window().lessons().sheet().finished()))
-                    .containsExactly("one");
+                    .containsExactlyInAnyOrderElementsOf(taken);
         }
 
         AnswerSheet sheet = AnswerSheet.read(saved);
@@ -100,9 +110,22 @@ final class OwnCourseJourneyTest {
         PrintWriter out = new PrintWriter(new StringWriter());
         assertThat(VitrineCommand.run(out, out, "answers", handedIn + "", "--csv", csv + ""))
                 .isZero();
+        long right = sheet.answers().stream().filter(AnswerSheet.Entry::isRight).count();
+        String sums = ",," + right + "," + sheet.answers().size() + "," + taken.size() + ",";
+        assertThat(sheet.answers()).extracting(AnswerSheet.Entry::lesson).hasSameElementsAs(taken);
         assertThat(Files.readString(csv).replace(';', ',').lines().skip(1))
                 .hasSize(STUDENTS)
-                .allMatch(row -> row.startsWith("Jürgen ") && row.contains(",1,1"));
+                .allMatch(row -> row.startsWith("Jürgen ") && row.contains(",1,1"))
+                .allMatch(row -> row.contains(sums));
+    }
+
+    private static void takeNext(OpenWindow open, String id) {
+        LessonModel model = open.window().lesson();
+        open.click("#start-next");
+        Await.until(
+                id,
+                () -> { Lesson shown = model.lessonProperty().get(); return shown != null && shown.id().equals(id) && model.phaseProperty().get() == Phase.RUNNING; });
+        assertThat(new LessonStudent(open, true).playToItsEnd()).as(id).isEqualTo(Phase.FINISHED);
     }
 
     private Path packed(String name) throws IOException {
