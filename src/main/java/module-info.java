@@ -34,6 +34,8 @@ module dev.vitrine {
     opens dev.vitrine.ui to
             javafx.fxml,
             javafx.graphics;
+    opens dev.vitrine.ui.compare to
+            javafx.fxml;
     opens dev.vitrine.ui.exercise to
             javafx.fxml;
     opens dev.vitrine.ui.glossary to

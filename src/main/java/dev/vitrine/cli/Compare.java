@@ -141,12 +141,7 @@ final class Compare implements Callable<Integer> {
                 "Each cell is the median of "
                         + Quantity.of(times, "run")
                         + ", with the range if they differ.");
-        for (String value : table.runs().keySet()) {
-            table.troubles(value)
-                    .forEach(each ->
-                            out.println(
-                                    "With " + table.setting() + "=" + value + ", " + each + "."));
-        }
+        table.troubles().forEach(out::println);
         out.println(ComparisonTable.CAVEAT);
     }
 }

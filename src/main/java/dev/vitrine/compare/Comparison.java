@@ -1,5 +1,7 @@
 package dev.vitrine.compare;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Measure;
@@ -29,7 +31,7 @@ public record Comparison(Lesson lesson, ChangeableSetting varied, int times) {
         SideBySide sides = lesson.sideBySide();
         if (sides != null && sides.left().setting().key().equals(varied.key())) {
             throw new WorkloadException(
-                    "the lesson itself has two values of " + varied.key() + ", side by side");
+                    say("the lesson itself has two values of %s, side by side", varied.key()));
         }
         List<String> values = varied.values();
         if (values.size() > VALUES_MAX) {

@@ -1,5 +1,8 @@
 package dev.vitrine.compare;
 
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Measure;
 
 import java.math.BigDecimal;
@@ -17,9 +20,10 @@ import java.util.Optional;
 public record ComparisonTable(
         String setting, List<Measure> measures, Map<String, List<MeasuredRun>> runs) {
     public static final String CAVEAT =
-            "These numbers are Vitrine's and not Kafka's. Its brokers run on one computer, without"
-                + " a network. Compare the values with each other, and do not plan a real cluster"
-                + " with them.";
+            english(
+                    "These numbers are Vitrine's and not Kafka's. Its brokers run on one computer,"
+                        + " without a network. Compare the values with each other, and do not plan"
+                        + " a real cluster with them.");
 
     /// The values of one measure in several runs.
     public record Spread(BigDecimal median, long min, long max) {
@@ -60,13 +64,19 @@ public record ComparisonTable(
                         run -> run.troubles().forEach(each -> counts.merge(each, 1, Integer::sum)));
         return counts.entrySet().stream()
                 .map(each ->
-                        "in "
-                                + each.getValue()
-                                + " of "
-                                + runsOf(value).size()
-                                + " runs "
-                                + each.getKey())
+                        say(
+                                "in %s of %s runs %s",
+                                each.getValue(), runsOf(value).size(), each.getKey()))
                 .toList();
+    }
+
+    /// The troubles of all values, as sentences.
+    public List<String> troubles() {
+        List<String> all = new ArrayList<>();
+        for (String value : runs.keySet()) {
+            troubles(value).forEach(each -> all.add(say("With %s=%s, %s.", setting, value, each)));
+        }
+        return all;
     }
 
     /// A line for each measure, with a column for each value.

@@ -2,6 +2,7 @@ package dev.vitrine.compare;
 
 import static dev.vitrine.lesson.expression.Conditions.call;
 import static dev.vitrine.lesson.expression.Conditions.ofName;
+import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.ChangeableSetting;
@@ -39,9 +40,9 @@ final class DefaultMeasures {
                 .ifPresent(plan -> all.addAll(of(plan.name(), plan.topic())));
         if (varied.owner() == Owner.CONSUMER) {
             String name = varied.name();
-            all.add(measure("Records read by " + name, ofName(Function.CONSUMED, name), ""));
-            all.add(measure("Read again by " + name, ofName(Function.REREAD, name), ""));
-            all.add(measure("Fetch requests of " + name, requests(name, "FETCH"), ""));
+            all.add(measure(say("Records read by %s", name), ofName(Function.CONSUMED, name), ""));
+            all.add(measure(say("Read again by %s", name), ofName(Function.REREAD, name), ""));
+            all.add(measure(say("Fetch requests of %s", name), requests(name, "FETCH"), ""));
         }
         return all;
     }
@@ -49,16 +50,19 @@ final class DefaultMeasures {
     private static List<Measure> of(String producer, String topic) {
         return List.of(
                 measure(
-                        "Acknowledged records of " + producer,
+                        say("Acknowledged records of %s", producer),
                         ofName(Function.ACKNOWLEDGED, producer),
                         ""),
-                measure("Requests of " + producer, requests(producer, "PRODUCE"), ""),
-                measure("Median latency", ofName(Function.LATENCY_MS, producer), "ms"),
-                measure("p99 latency", ofName(Function.LATENCY_P99_MS, producer), "ms"),
-                measure("Throughput", ofName(Function.THROUGHPUT, producer), "records/s"),
-                measure("Records per batch", ofName(Function.BATCH_RECORDS, topic), ""),
-                measure("Stored in " + topic, ofName(Function.STORED_BYTES, topic), "bytes"),
-                measure("Lost records", ofName(Function.LOST, topic), ""));
+                measure(say("Requests of %s", producer), requests(producer, "PRODUCE"), ""),
+                measure(say("Median latency"), ofName(Function.LATENCY_MS, producer), "ms"),
+                measure(say("p99 latency"), ofName(Function.LATENCY_P99_MS, producer), "ms"),
+                measure(say("Throughput"), ofName(Function.THROUGHPUT, producer), say("records/s")),
+                measure(say("Records per batch"), ofName(Function.BATCH_RECORDS, topic), ""),
+                measure(
+                        say("Stored in %s", topic),
+                        ofName(Function.STORED_BYTES, topic),
+                        say("bytes")),
+                measure(say("Lost records"), ofName(Function.LOST, topic), ""));
     }
 
     private static Expression requests(String client, String api) {

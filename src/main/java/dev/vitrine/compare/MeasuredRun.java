@@ -1,5 +1,7 @@
 package dev.vitrine.compare;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Outcome;
@@ -37,7 +39,7 @@ public record MeasuredRun(Map<Measure, Long> values, Set<String> troubles) {
 
             @Override
             public void onWaitMissed(String words) {
-                troubles.add("the lesson waited in vain for " + words);
+                troubles.add(say("the lesson waited in vain for %s", words));
             }
 
             @Override
@@ -49,11 +51,11 @@ public record MeasuredRun(Map<Measure, Long> values, Set<String> troubles) {
                 }
                 for (FactResult each : outcome.wrong()) {
                     if (each.reached()) {
-                        troubles.add("\"" + each.fact().text() + "\" does not hold");
+                        troubles.add(say("\"%s\" does not hold", each.fact().text()));
                     }
                 }
                 if (!outcome.broken().isEmpty()) {
-                    troubles.add("the lesson stopped early: " + outcome.broken());
+                    troubles.add(say("the lesson stopped early: %s", outcome.broken()));
                 }
             }
         };

@@ -231,6 +231,9 @@ final class Keys {
     /// Space and Enter go on, unless they are meant for a control. A number field takes digits
     /// itself.
     private boolean inLesson(KeyEvent event) {
+        if (window.isFormOpen()) {
+            return event.getCode() == KeyCode.ESCAPE && window.closeSheet();
+        }
         Node owner = scene.getFocusOwner();
         return switch (event.getCode()) {
             case SPACE, ENTER -> {

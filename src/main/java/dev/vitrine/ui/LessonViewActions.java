@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 record LessonViewActions(
         Lessons lessons,
         Challenges challenges,
+        Comparisons comparisons,
         ViewTabs tabs,
         TextExport exports,
         Supplier<LessonLayout> layout,
@@ -132,6 +133,11 @@ record LessonViewActions(
     public void showWhy() {
         explore();
         tabs.askWhy();
+    }
+
+    @Override
+    public void measure() {
+        comparisons.show();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.ui.compare.ComparisonSheet;
 import dev.vitrine.ui.panel.AboutSheet;
 import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.panel.DiscardSheet;
@@ -89,6 +90,11 @@ final class Overlays {
         }
     }
 
+    void showComparison(ComparisonSheet comparison) {
+        show(comparison);
+        comparison.requestFocus();
+    }
+
     void showAbout() {
         show(new AboutSheet());
     }
@@ -110,7 +116,7 @@ final class Overlays {
     }
 
     boolean isFormOpen() {
-        return forms.isOpen();
+        return forms.isOpen() || sheet instanceof ComparisonSheet;
     }
 
     /// @return whether something was open

@@ -27,6 +27,7 @@ record ViewMenu(
         Panels panels,
         Overlays overlays,
         Lecture lecture,
+        Comparisons comparisons,
         Runnable savePicture) {
     /// @param glossary of the layout that has the button
     void fill(MenuButton button, GlossaryPanel glossary) {
@@ -67,6 +68,11 @@ record ViewMenu(
             items.add(metrics);
         }
         items.add(item(say("Show the lesson to a class  (F5)"), lecture::start));
+        if (comparisons.isOffered()) {
+            MenuItem measure = item(say("Vary a setting and measure…"), comparisons::show);
+            measure.setId("measure-lesson");
+            items.add(measure);
+        }
         items.add(new SeparatorMenuItem());
         addChoices(
                 items,

@@ -90,6 +90,7 @@ public final class VitrineWindow implements AutoCloseable {
     private final BrokerActions brokers;
     final Lessons lessons;
     private final Challenges challenges;
+    private final Comparisons comparisons;
     private final LessonLayout layout;
     private final LessonSidebar sidebar;
     final Panels panels;
@@ -162,6 +163,7 @@ public final class VitrineWindow implements AutoCloseable {
         lessons = new Lessons(translated, preferences, lesson, sessions, commands, notifications);
         bar.onPort(kafkaPort -> lessons.leaveAfter(() -> choice.useKafkaPort(kafkaPort)));
         challenges = new Challenges(sessions, lesson, current, notifications, runFiles);
+        comparisons = new Comparisons(lesson, overlays, exports, appearance);
         UserLessons own = new UserLessons(lessons, travel, files, exports, commands, notifications);
         timeBar.onSaveActions(own::saveActions);
         StageRecordings stages =
@@ -171,6 +173,7 @@ public final class VitrineWindow implements AutoCloseable {
                 new LessonViewActions(
                         lessons,
                         challenges,
+                        comparisons,
                         tabs,
                         exports,
                         this::layout,
@@ -321,7 +324,7 @@ public final class VitrineWindow implements AutoCloseable {
     }
 
     private ViewMenu viewMenu() {
-        return new ViewMenu(appearance, panels, overlays, lecture, this::savePicture);
+        return new ViewMenu(appearance, panels, overlays, lecture, comparisons, this::savePicture);
     }
 
     private void savePicture() {
@@ -429,6 +432,7 @@ public final class VitrineWindow implements AutoCloseable {
         lecture.close();
         view.stop();
         films.close();
+        comparisons.close();
         tabs.console().close();
         layout.close();
         popovers.hide();

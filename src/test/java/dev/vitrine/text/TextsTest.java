@@ -87,7 +87,8 @@ final class TextsTest {
     /// The English texts, each with the class or file that has it.
     private static Map<String, String> texts() throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
-        for (String folder : List.of("lesson/challenge", "player", "exercise", "ui", "run")) {
+        for (String folder :
+                List.of("lesson/challenge", "player", "exercise", "compare", "ui", "run")) {
             add(texts, SourceTexts.in(CODE.resolve(folder)));
         }
         FxmlTexts.read().translatable().forEach(texts::putIfAbsent);

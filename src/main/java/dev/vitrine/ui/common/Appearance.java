@@ -76,7 +76,7 @@ public final class Appearance {
         root.layout();
     }
 
-    private Style style() {
+    public Style style() {
         return new Style(theme(), root.factorProperty().get() * sharpness, isStill());
     }
 

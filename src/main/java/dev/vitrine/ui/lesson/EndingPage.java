@@ -3,6 +3,7 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.Ending;
@@ -83,12 +84,28 @@ final class EndingPage extends VBox {
                     .add(PanelParts.text(model.narrationProperty().get(), LessonStyles.SENTENCE));
         } else if (ending != null) {
             fill(column, ending);
+            offerMeasuring(column);
         }
         next.setText(say("Next: %s", model.nextProperty().get()));
         next.setVisible(!model.nextProperty().get().isEmpty());
         getChildren().setAll(isNarrow ? List.of(column) : List.of(scrolled(column), buttons()));
         if (ending != null && ending.asked() > 0 && !model.lectureProperty().get()) {
             getChildren().add(1, AnswerSaving.afterLesson(model, actions));
+        }
+    }
+
+    private void offerMeasuring(VBox column) {
+        Lesson lesson = model.lessonProperty().get();
+        if (lesson != null
+                && !lesson.measures().isEmpty()
+                && lesson.diagnosis() == null
+                && !model.lectureProperty().get()) {
+            Hyperlink measure = new Hyperlink(say("Vary a setting and measure…"));
+            measure.setId("measure-at-end");
+            measure.setWrapText(true);
+            measure.getStyleClass().add(LessonStyles.HINT);
+            measure.setOnAction(event -> actions.measure());
+            column.getChildren().add(measure);
         }
     }
 

@@ -132,6 +132,9 @@ public final class LessonView extends BorderPane {
         /// Shows the lesson to a class.
         void present();
 
+        /// Opens the sheet that varies a setting of the lesson.
+        void measure();
+
         /// Shows the same cluster with all panels.
         void explore();
 

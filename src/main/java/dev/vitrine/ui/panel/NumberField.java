@@ -8,7 +8,7 @@ public final class NumberField extends Spinner<Integer> {
     private static final int STEP_LARGE = 10;
 
     /// Sets the range and the first value. Call it once.
-    void offer(int min, int max, int value) {
+    public void offer(int min, int max, int value) {
         setValueFactory(
                 new IntegerSpinnerValueFactory(min, max, value, max > 1_000 ? STEP_LARGE : 1));
         setEditable(true);
