@@ -42,7 +42,7 @@ function json (name) {
   return JSON.parse(readFileSync(join(root, 'scenarios', `${name}.json`), 'utf8'))
 }
 
-// A diagnosis has no hand-out.
+// The hand-out of a diagnosis has the layout of a challenge, and is not checked here.
 function lessonsOfTheCourse () {
   return json('course').parts.flatMap(part => part.lessons).filter(id => !json(id).diagnosis)
 }

@@ -89,6 +89,8 @@ final class Handout implements Callable<Integer> {
                             + " that would tell them. The default file ends with -no-answers.html.")
     private boolean hasNoAnswers;
 
+    @Mixin private CaseOption hidden = new CaseOption();
+
     @Mixin private LanguageOption in = new LanguageOption();
 
     @Spec private CommandSpec spec;
@@ -97,16 +99,11 @@ final class Handout implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         in.use();
         Path file = in.file(lesson);
-        Lesson parsed = in.isExercise(file) ? in.readExercise(file) : in.read(file);
-        if (parsed.diagnosis() != null) {
-            throw new CommandException(
-                    lesson
-                            + " is a diagnosis and has no hand-out: students find its cause by"
-                            + " running commands in Vitrine");
-        }
+        Lesson parsed = hidden.of(in.isExercise(file) ? in.readExercise(file) : in.read(file));
+        String name = parsed.id() + (hidden.isGiven() ? "-" + hidden.number() : "");
         Path to =
                 output == null
-                        ? Path.of(parsed.id() + (hasNoAnswers ? "-no-answers" : "") + ".html")
+                        ? Path.of(name + (hasNoAnswers ? "-no-answers" : "") + ".html")
                         : output;
         check(file, to);
         Optional<String> page =
@@ -185,6 +182,9 @@ final class Handout implements Callable<Integer> {
     }
 
     private String page(Lesson parsed, LessonTranscript transcript) {
+        if (parsed.diagnosis() != null) {
+            return task(parsed).ofDiagnosis(transcript);
+        }
         LessonLibrary library = in.library();
         if (!hasNoAnswers) {
             return HandoutPage.of(parsed, transcript, library.glossary(), library.language());

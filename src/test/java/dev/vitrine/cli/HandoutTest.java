@@ -2,6 +2,9 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
 
@@ -16,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /// The command `handout`, with a small lesson.
 @Tag("slow")
@@ -185,12 +189,26 @@ final class HandoutTest {
     }
 
     @Test
-    void diagnosisHasNoHandout() {
-        assertThat(run("handout", "what-is-wrong", "--no-answers", "-o", "-")).isEqualTo(2);
-        assertThat(out.toString()).isEmpty();
-        assertThat(err.toString())
-                .startsWith("what-is-wrong is a diagnosis and has no hand-out")
-                .hasLineCount(1);
+    void diagnosisHasTheSymptomAndTheQuestionOfItsCaseButNoAnswer() {
+        Lesson read = LessonReader.read(Path.of("scenarios/what-is-wrong.json")).inCase(8);
+        Diagnosis eight = Objects.requireNonNull(read.diagnosis());
+
+        assertThat(
+                        run(
+                                "handout",
+                                read.id(),
+                                "--case",
+                                "8",
+                                "--no-answers",
+                                "--lang",
+                                "en",
+                                "-o",
+                                "-"))
+                .isZero();
+        assertThat(out.toString())
+                .contains("enter 8 as your case", eight.chosen().question().narration())
+                .contains("kafka-topics --describe", "What is wrong?", "One broker is down")
+                .doesNotContain("class=\"right\"", "#picture-");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Lesson;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Writes a challenge or an exercise as one HTML file: the task, and what its tests check. On the
+/// Writes a challenge, an exercise or a diagnosis as one HTML file with its task. On the
 /// screen the hints and the solution are folded away, and on paper they are on the last page. A
 /// page without answers has neither, because the last hint is most of the solution.
 public final class TaskPage {
@@ -90,6 +91,31 @@ public final class TaskPage {
         return name(setting)
                 + " → "
                 + SettingText.value(setting, solution.getOrDefault(setting.key(), ""));
+    }
+
+    /// A sheet for one case. The symptom does not tell the cause, so the student runs the commands
+    /// in Vitrine and notes what they show.
+    ///
+    /// @param transcript of a run that was played to its end
+    public String ofDiagnosis(LessonTranscript transcript) {
+        Diagnosis diagnosis = Objects.requireNonNull(lesson.diagnosis());
+        PlayedStep asked = transcript.steps().get(diagnosis.faultStep());
+        sheet.begin(
+                !hasAnswers,
+                lesson.summary(),
+                say(
+                        "Start this lesson in Vitrine, and enter %s as your case.",
+                        diagnosis.number()));
+        html.text("h2", say("The symptom")).text("p", asked.narration());
+        html.text("h2", say("What do the metrics and commands show?")).text("p", lesson.watchFor());
+        sheet.lines(1);
+        for (Diagnosis.Command each : diagnosis.commands()) {
+            html.text("p", each.button()).text("pre", each.run().text());
+            sheet.lines(1);
+        }
+        HandoutPage.ask(sheet, asked.question(), 1);
+        String why = asked.explanation() + " " + transcript.steps().getLast().narration();
+        return end(List.of(), List.of(asked.question().right()), why, asked.after());
     }
 
     /// @param commands those that write the starter files and test the student's program
