@@ -49,7 +49,9 @@ final class ComparisonJourneyTest {
         StartOptions start = new StartOptions(3, 0, null, null, 1, null, null, true, null);
         try (OpenWindow open = OpenWindow.with(start, OwnCourse.open(folder, shipped))) {
             open.startFromCourse("own");
-            Await.until("the first step", () -> "Look.".equals(open.window().lesson().narrationProperty().get()));
+            Await.until(
+                    "the first step",
+                    () -> "Look.".equals(open.window().lesson().narrationProperty().get()));
             new LessonStudent(open, false).playToItsEnd();
             open.click("#measure-at-end");
 

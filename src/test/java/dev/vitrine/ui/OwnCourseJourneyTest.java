@@ -124,7 +124,12 @@ final class OwnCourseJourneyTest {
         open.click("#start-next");
         Await.until(
                 id,
-                () -> { Lesson shown = model.lessonProperty().get(); return shown != null && shown.id().equals(id) && model.phaseProperty().get() == Phase.RUNNING; });
+                () -> {
+                    Lesson shown = model.lessonProperty().get();
+                    return shown != null
+                            && shown.id().equals(id)
+                            && model.phaseProperty().get() == Phase.RUNNING;
+                });
         assertThat(new LessonStudent(open, true).playToItsEnd()).as(id).isEqualTo(Phase.FINISHED);
     }
 

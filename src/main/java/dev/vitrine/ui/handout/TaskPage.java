@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Writes a challenge, an exercise or a diagnosis as one HTML file with its task. On the
-/// screen the hints and the solution are folded away, and on paper they are on the last page. A
-/// page without answers has neither, because the last hint is most of the solution.
+/// Writes a challenge, an exercise or a diagnosis as one HTML file with its task. On the screen the
+/// hints and the solution are folded away, and on paper they are on the last page. A page without
+/// answers has neither, because the last hint is most of the solution.
 public final class TaskPage {
     /// For the student's reasons.
     private static final int LINES = 3;
