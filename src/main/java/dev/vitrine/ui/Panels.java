@@ -12,6 +12,7 @@ import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.InspectorPanel;
 import dev.vitrine.ui.panel.MetricRow;
 import dev.vitrine.ui.panel.PictureSwitch;
+import dev.vitrine.ui.panel.SidesControls;
 import dev.vitrine.ui.panel.ZoomControl;
 import dev.vitrine.ui.run.RunView;
 
@@ -64,6 +65,7 @@ final class Panels {
     private final MetricRow metrics;
     private final ZoomControl zoom;
     private final PictureSwitch picture = new PictureSwitch();
+    private final SidesControls sides = new SidesControls();
     private Supplier<List<Node>> focusOrder = List::of;
 
     /// Whether panels are changing for projector mode or for a selection. That is not stored.
@@ -120,8 +122,10 @@ final class Panels {
     private void connectPicture(RunView view, ObservableBooleanValue teaches) {
         picture.topicsProperty().set(preferences.showsTopics());
         picture.topicsProperty().subscribe((was, now) -> preferences.showTopics(now));
-        picture.visibleProperty().bind(Bindings.not(teaches));
-        zoom.visibleProperty().bind(picture.topicsProperty().not().or(teaches));
+        picture.visibleProperty().bind(Bindings.not(teaches).and(view.showsSidesProperty().not()));
+        sides.visibleProperty().bind(view.showsSidesProperty());
+        zoom.visibleProperty()
+                .bind(picture.topicsProperty().not().or(picture.visibleProperty().not()));
         zoom.visibleProperty().subscribe(showsBrokers -> view.showTopics(!showsBrokers));
     }
 
@@ -136,7 +140,11 @@ final class Panels {
             Node filmBar,
             Node timeBar,
             GlossaryPanel glossary) {
-        regions.stagePlace().getChildren().setAll(messages.pane(), picture, zoom);
+        regions.stagePlace().getChildren().setAll(messages.pane(), picture, sides, zoom);
+        messages.keepAbove(sides);
+        StackPane.setAlignment(sides, Pos.BOTTOM_RIGHT);
+        StackPane.setMargin(sides, new Insets(0, 2 * ZOOM_MARGIN, ZOOM_MARGIN / 2, 0));
+        sides.translateXProperty().bind(zoom.widthProperty().negate());
         messages.keepAbove(picture);
         StackPane.setAlignment(picture, Pos.BOTTOM_LEFT);
         StackPane.setMargin(picture, new Insets(0, 0, ZOOM_MARGIN, ZOOM_MARGIN));
@@ -235,6 +243,10 @@ final class Panels {
 
     MetricRow metrics() {
         return metrics;
+    }
+
+    SidesControls sides() {
+        return sides;
     }
 
     ZoomControl zoom() {

@@ -22,6 +22,8 @@ import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.course.Challenges;
 import dev.vitrine.ui.course.ClusterChoice;
 import dev.vitrine.ui.course.FirstRun;
+import dev.vitrine.ui.course.Forks;
+import dev.vitrine.ui.course.FreePlaySides;
 import dev.vitrine.ui.course.LessonFocus;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
@@ -82,6 +84,7 @@ public final class VitrineWindow implements AutoCloseable {
     final ViewTabs tabs;
     private final RecordBrowser records;
     final Sessions sessions;
+    final Forks forks;
     final Overlays overlays;
     private final RunFiles runFiles;
     private final TimeActions time;
@@ -141,7 +144,8 @@ public final class VitrineWindow implements AutoCloseable {
                         notifications,
                         sessions::askBeforeEnd,
                         sessions::show);
-        time = new TimeActions(current, travel, commands, notifications, runFiles, sessions::fork);
+        forks = new Forks(sessions, travel, current, notifications);
+        time = new TimeActions(current, travel, commands, notifications, runFiles, forks::fork);
         timeBar = new TimeBar(time, ZoneId.systemDefault());
         films = new Films(timeBar, travel, files, commands, notifications, model, view.layout());
         FaultForms forms = new FaultForms(popovers, model, faults::apply, faults::end);
@@ -286,6 +290,10 @@ public final class VitrineWindow implements AutoCloseable {
         StageClicks clicks = new StageClicks(view.stage(), bar, panels, records);
         view.layout().setOnPress(clicks::press);
         view.flow().setOnPress(clicks::press);
+        FreePlaySides sides = new FreePlaySides(forks, view, lessons, popovers);
+        timeBar.onSides(sides::choose);
+        panels.sides().onChange(sides::choose);
+        panels.sides().onOneCluster(sides::keepLeft);
         tabs.logs().setActions(records);
         tabs.drawer().setOnAction(brokers::act);
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));

@@ -70,7 +70,7 @@ final class WindowParts implements AutoCloseable {
     }
 
     void fork() {
-        window.sessions.fork();
+        window.forks.fork();
     }
 
     Scene scene() {

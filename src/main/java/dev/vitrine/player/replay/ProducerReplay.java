@@ -2,6 +2,10 @@ package dev.vitrine.player.replay;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Lesson.Chapter;
+import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -40,6 +44,40 @@ final class ProducerReplay {
 
     /// The number of records of each topic that were requested before their partition was known.
     private final Map<String, Long> unplaced = new TreeMap<>();
+
+    /// A replay in which a setting may have other values. If it decides where records go, the
+    /// producers choose their partitions again.
+    static Lesson withOtherValues(ChangeableSetting varied, Lesson replay) {
+        String name = varied.setting();
+        if (!name.equals(ChangeableSetting.KEYS)
+                && !name.equals(ChangeableSetting.PARTITIONS)
+                && !name.startsWith("partitioner.")) {
+            return replay;
+        }
+        return replay.withChapters(
+                replay.chapters().stream()
+                        .map(each ->
+                                new Chapter(
+                                        each.title(),
+                                        each.throughout(),
+                                        each.steps().stream()
+                                                .map(ProducerReplay::withoutPartitions)
+                                                .toList()))
+                        .toList());
+    }
+
+    private static Step withoutPartitions(Step step) {
+        return step.withActions(
+                step.actions().stream()
+                        .map(each ->
+                                each instanceof Action.Send send && send.isAsPlanned()
+                                        ? new Action.Send(
+                                                send.producer(),
+                                                send.records(),
+                                                LessonProducer.AS_PLANNED)
+                                        : each)
+                        .toList());
+    }
 
     boolean has(String client) {
         return running.containsKey(client);

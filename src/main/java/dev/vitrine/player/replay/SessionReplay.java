@@ -12,6 +12,7 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.StateComparison;
@@ -23,6 +24,8 @@ import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.run.action.ActionLog.Done;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -108,6 +111,18 @@ public final class SessionReplay {
 
     public Lesson lesson() {
         return lesson;
+    }
+
+    /// The lesson for a run that had two clusters, or gets them.
+    ///
+    /// @param before those of the first run, whose left cluster is repeated; null for one cluster
+    /// @param next those of the new run; null for one cluster
+    public Lesson lesson(@Nullable SideBySide before, @Nullable SideBySide next) {
+        Lesson one = before == null ? lesson : before.left().applyTo(lesson);
+        if (next == null) {
+            return one;
+        }
+        return ProducerReplay.withOtherValues(next.left().setting(), one).onTwoClusters(next);
     }
 
     /// Whether this is the last step that repeats actions. After it the cluster is in the final

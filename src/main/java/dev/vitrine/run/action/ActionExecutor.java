@@ -103,7 +103,8 @@ public final class ActionExecutor {
         sides =
                 new BothSides(
                         action -> begin(onLeft.apply(action)),
-                        action -> right.begin(onRight.apply(action)));
+                        action -> right.begin(onRight.apply(action)),
+                        right::holdRate);
     }
 
     /// Runs the actions that are commands of Kafka.
@@ -180,6 +181,10 @@ public final class ActionExecutor {
     /// See [Workload#holdRate].
     public void holdRate(String producer) {
         workload.holdRate(producer);
+        BothSides both = sides;
+        if (both != null) {
+            both.holdRightRate().accept(producer);
+        }
     }
 
     private CompletableFuture<Void> logged(Action action, boolean scripted) {

@@ -7,12 +7,16 @@ import dev.vitrine.live.ClusterException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Begins an action on two clusters at the same time.
+///
+/// @param holdRightRate [ActionExecutor#holdRate] of the right cluster
 record BothSides(
         Function<Action, CompletableFuture<Void>> left,
-        Function<Action, CompletableFuture<Void>> right) {
+        Function<Action, CompletableFuture<Void>> right,
+        Consumer<String> holdRightRate) {
     /// @return completes when the action has taken effect on both
     /// @throws RuntimeException that of the left cluster, or else a [ClusterException] for the
     ///   right one. The other cluster has got the action nevertheless

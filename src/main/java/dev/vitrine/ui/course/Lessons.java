@@ -570,9 +570,14 @@ public final class Lessons {
     }
 
     private void playFreely() {
+        forgetLesson();
+        sessions.playFreely();
+    }
+
+    /// The caller starts free play next.
+    void forgetLesson() {
         left.run();
         playing = null;
         showWelcome(false);
-        sessions.playFreely();
     }
 }

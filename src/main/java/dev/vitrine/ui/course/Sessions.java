@@ -4,12 +4,11 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.StepSkip;
-import dev.vitrine.player.replay.ReplayAudience;
-import dev.vitrine.player.replay.SessionReplay;
 import dev.vitrine.projection.refusal.Refusal;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
@@ -21,7 +20,6 @@ import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.PortOffer;
-import dev.vitrine.ui.run.Branch;
 import dev.vitrine.ui.run.Branch.Origin;
 import dev.vitrine.ui.run.Branch.Script;
 import dev.vitrine.ui.run.CurrentSession;
@@ -41,11 +39,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /// Starts and replaces the running cluster: for free play, a lesson or a fork. There is one at a
@@ -273,7 +269,7 @@ public final class Sessions {
     }
 
     /// @param audience creates the receiver of the player's events
-    private void playLesson(
+    void playLesson(
             Lesson lesson,
             TimingPreset timings,
             @Nullable Origin origin,
@@ -313,83 +309,31 @@ public final class Sessions {
                 });
     }
 
-    // ---- forks ---------------------------------------------------------------------------------
-
-    /// Forks the run at the shown moment: a new cluster replays the actions up to there, then the
-    /// user continues. The original run is kept.
-    public void fork() {
-        Branch from = travel.branches().shown();
-        Script script = from.script();
-        OptionalLong at = travel.pastMs();
-        if (at.isEmpty()) {
-            notifications.info(
-                    say(
-                            "Go to an earlier moment first. A fork starts at the moment that is"
-                                    + " shown."));
-        } else if (script != null && script.lesson() != null && script.lesson().isChallenge()) {
-            notifications.info(
-                    say("A challenge can't be forked. Go back to the lesson and start over."));
-        } else if (view.right() != null) {
-            notifications.info(say("Two clusters side by side can't be forked."));
-        } else if (script == null) {
-            notifications.error(
-                    say("You can only fork a run that started with a new cluster in this window."));
-        } else if (script.actionLog().fullAtMs() <= at.getAsLong()) {
-            notifications.error(
-                    say(
-                            "The action log was already full at that point. Fork the run at an"
-                                    + " earlier moment."));
-        } else {
-            fork(new Origin(from, at.getAsLong()), script);
-        }
-    }
-
-    private void fork(Origin origin, Script script) {
-        notifications.progress(
-                say("Replaying run %s up to %s …", origin.branch().number(), origin.clock()));
-        Recording recording = origin.branch().recording();
-        LongFunction<Snapshot> past = ms -> recording.at(recording.momentAt(ms));
-        Lesson played = script.lesson();
-        if (played != null) {
-            ask(
-                    () -> played.placedAsIn(past.apply(origin.ms())),
-                    lesson ->
-                            playLesson(
-                                    lesson,
-                                    script.timings(),
-                                    origin,
-                                    (started, begun) ->
-                                            new ReplayAudience(
-                                                    begun,
-                                                    started.player().orElseThrow(),
-                                                    script.actionLog(),
-                                                    origin.ms(),
-                                                    past,
-                                                    startReplay(started, origin))));
-        } else {
-            ask(
-                    () ->
-                            SessionReplay.of(
-                                    script.topology(), script.actionLog(), origin.ms(), past),
-                    replay -> replayFreePlay(replay, script, origin));
-        }
-    }
-
-    private void replayFreePlay(SessionReplay replay, Script script, Origin origin) {
+    /// Starts free play that first repeats the actions of another run.
+    ///
+    /// @param replay has these actions, and may have two clusters
+    void replayFreePlay(
+            Lesson replay,
+            TimingPreset timings,
+            Origin origin,
+            Function<Session, Audience> audience) {
+        lessonModel.leave();
+        bar.breadcrumb(() -> say("Free play"));
         ClusterSetup ports = choice.setup();
+        EventHub rightHub = new EventHub();
         replace(
-                hub -> Session.open(replay.lesson(), script.timings(), ports, hub),
+                hub -> Session.open(replay, timings, ports, hub, rightHub),
                 origin,
-                null,
+                replay.sideBySide() == null ? null : rightHub,
                 started -> {
-                    keepScript(started, script.topology(), null);
-                    started.play(
-                            new FreePlayReplay(replay, startReplay(started, origin)), this::failed);
+                    keepScript(started, replay.topology(), null);
+                    view.showSides(started);
+                    started.play(audience.apply(started), this::failed);
                 });
     }
 
     /// Computes something from the past. The result is dropped if another run starts meanwhile.
-    private <T> void ask(Supplier<T> question, Consumer<T> then) {
+    <T> void ask(Supplier<T> question, Consumer<T> then) {
         int mine = sessionSwitch.latest();
         commands.ask(
                 question,
@@ -399,25 +343,6 @@ public final class Sessions {
                     }
                 },
                 notifications::failed);
-    }
-
-    /// Blocks commands until the returned callback runs at the end of the replay.
-    private Consumer<List<String>> startReplay(Session started, Origin origin) {
-        started.setReplaying(true);
-        return differences -> {
-            started.setReplaying(false);
-            Platform.runLater(() -> {
-                if (started == current.session()) {
-                    notifications.progressEnded();
-                    notifications.report(
-                            travel.branches()
-                                    .replayed(
-                                            origin,
-                                            started.cluster().clock().nowMs(),
-                                            differences));
-                }
-            });
-        };
     }
 
     // ---- one at a time -------------------------------------------------------------------------
@@ -492,10 +417,11 @@ public final class Sessions {
     /// @param lesson null for free play
     private void keepScript(Session started, Topology topology, @Nullable Lesson lesson) {
         ActionLog log = started.run().executor().actionLog();
+        SideBySide sides = started.player().map(each -> each.lesson().sideBySide()).orElse(null);
         changes = new OwnChanges(log, !Objects.requireNonNull(lessonLayout).isShown());
         travel.branches()
                 .running()
-                .setScript(new Script(topology, lesson, started.run().timings(), log));
+                .setScript(new Script(topology, lesson, started.run().timings(), log, sides));
     }
 
     private void started(Session started) {
@@ -514,7 +440,7 @@ public final class Sessions {
     }
 
     /// The first screen does not count as a lesson.
-    private boolean isInLesson() {
+    boolean isInLesson() {
         return lessonModel.phaseProperty().get() != LessonModel.Phase.IDLE
                 && lessonModel.welcomeProperty().get() == null;
     }

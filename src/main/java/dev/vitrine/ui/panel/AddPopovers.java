@@ -3,6 +3,8 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.model.Futures;
@@ -13,9 +15,12 @@ import javafx.scene.Node;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -101,6 +106,23 @@ public final class AddPopovers {
         ConsumerForm form = new ConsumerForm(now, false, List::of);
         form.offerCommand(form::actions, snapshot);
         show(button, form, () -> form.entered().rejection(), () -> actions.change(form.entered()));
+    }
+
+    /// Asks in which setting two clusters differ.
+    ///
+    /// @param replay has the topics and clients of the run
+    /// @param now null while there is one cluster
+    public void sides(
+            Lesson replay, @Nullable SideBySide now, Node button, Consumer<SideBySide> start) {
+        show(
+                button,
+                new SidesForm(
+                        replay,
+                        now,
+                        chosen -> {
+                            hide();
+                            start.accept(chosen);
+                        }));
     }
 
     private List<String> topics() {

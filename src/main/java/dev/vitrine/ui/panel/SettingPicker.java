@@ -72,6 +72,18 @@ public final class SettingPicker extends GridPane {
         }
     }
 
+    /// Fills the fields with an earlier choice, if the lesson has its owner.
+    void enter(ChangeableSetting chosen) {
+        Holder owner = new Holder(chosen.owner(), chosen.name());
+        if (holders.contains(owner)) {
+            whose.setValue(SettingOffer.nameOf(owner));
+            setting.setValue(chosen.setting());
+            setting.getEditor().setText(chosen.setting());
+            boolean hasCommas = chosen.values().stream().anyMatch(each -> each.contains(","));
+            values.setText(String.join(hasCommas ? "; " : ", ", chosen.values()));
+        }
+    }
+
     /// Shows an error until a field changes.
     public void reject(String sentence) {
         rejection.setText(sentence);

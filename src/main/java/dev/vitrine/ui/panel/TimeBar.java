@@ -119,6 +119,7 @@ public final class TimeBar extends HBox {
     @FXML private RunSlider moments;
     @FXML private Label state;
     @FXML private RunMenu run;
+    @FXML private MenuItem sides;
     @FXML private MenuItem saveActions;
     @FXML private MenuItem save;
     @FXML private MenuItem open;
@@ -181,6 +182,11 @@ public final class TimeBar extends HBox {
     /// @param form lets the user choose a span to export as pictures
     public void onFilm(Runnable form) {
         film.setOnAction(event -> form.run());
+    }
+
+    /// @param form asks how two clusters differ, beside the given button
+    public void onSides(Consumer<Node> form) {
+        sides.setOnAction(event -> form.accept(run));
     }
 
     /// @param save saves the user's actions as a lesson

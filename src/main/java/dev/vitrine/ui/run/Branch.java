@@ -2,12 +2,15 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.draw.NumberFormats;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// A run: the current one, or an earlier one that is kept. On the JavaFX thread.
 public final class Branch {
@@ -26,11 +29,27 @@ public final class Branch {
     /// @param topology the cluster that it started with
     /// @param lesson null for free play
     /// @param actionLog the user's actions since then
+    /// @param sides how its two clusters differ; null for one cluster
     public record Script(
             Topology topology,
             @Nullable Lesson lesson,
             TimingPreset timings,
-            ActionLog actionLog) {}
+            ActionLog actionLog,
+            @Nullable SideBySide sides) {
+
+        /// Without the lesson. The log has the actions that made its topics and clients.
+        public Script asFreePlay() {
+            Topology empty =
+                    new Topology(
+                            topology.brokers(),
+                            topology.controllers(),
+                            topology.racks(),
+                            topology.settings(),
+                            List.of(),
+                            new Lesson.Clients(List.of(), List.of()));
+            return new Script(empty, null, timings, actionLog, sides);
+        }
+    }
 
     private final int number;
     private final Recording recording;

@@ -159,6 +159,11 @@ final class Pulse extends AnimationTimer {
         return snapshot;
     }
 
+    /// The state after the last frame's events, also if no picture needed it.
+    Snapshot newest() {
+        return hasEvents ? projector.snapshot() : snapshot;
+    }
+
     /// Records the events that have arrived since the last frame.
     void catchUp() {
         if (subscription != null) {

@@ -3,6 +3,8 @@ package dev.vitrine.ui.run;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.RightSide;
 import dev.vitrine.projection.refusal.Refusal;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -17,10 +19,15 @@ import dev.vitrine.ui.flow.FlowLayout;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.RunSlider;
 import dev.vitrine.ui.panel.TimeBar;
+import dev.vitrine.ui.sides.SidesLayout;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.view.logs.StageRecords;
 import dev.vitrine.workload.ReceivedRecord;
+
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 
 import org.jspecify.annotations.Nullable;
 
@@ -67,10 +74,16 @@ public final class RunView implements AutoCloseable {
     private final StageRecords records;
     private @Nullable Listener listener;
 
-    /// Reads the second cluster of a lesson; null until a lesson has one.
+    /// Reads the second cluster; null until a run has one.
     private @Nullable RunView right;
 
     private boolean hasRight;
+
+    /// Null unless free play has two clusters.
+    private @Nullable SidesLayout sides;
+
+    private final BooleanProperty showsSides = new SimpleBooleanProperty(this, "showsSides");
+    private boolean showsTopics;
 
     /// @param commands reads logs and computes past moments in the background
     public RunView(Commands commands) {
@@ -109,7 +122,35 @@ public final class RunView implements AutoCloseable {
 
     /// Chooses the stage's picture: topics and programs, or else the brokers.
     public void showTopics(boolean isChosen) {
-        stage.setSource(isChosen ? flow : layout);
+        showsTopics = isChosen;
+        choosePicture();
+    }
+
+    /// Draws the second cluster of a session beside the first, if it has one. Call it after
+    /// [#attachRight], before any client starts.
+    public void showSides(Session session) {
+        RightSide side = session.player().map(Player::right).orElse(null);
+        RunView second = right();
+        if (side != null && second != null) {
+            SecondStage beside = new SecondStage(this, second, session, side);
+            second.setListener(beside);
+            second.show(side.run());
+            sides = beside.layout();
+            sides.explore(CONTROLS_HEIGHT);
+            choosePicture();
+        }
+    }
+
+    /// Whether the stage has two clusters.
+    public ReadOnlyBooleanProperty showsSidesProperty() {
+        return showsSides;
+    }
+
+    private void choosePicture() {
+        // An earlier run has only the recording of its left cluster.
+        SidesLayout both = travel.branches().shown() == travel.branches().running() ? sides : null;
+        stage.setSource(both != null ? both : showsTopics ? flow : layout);
+        showsSides.set(both != null);
     }
 
     /// The shown snapshot and the selection.
@@ -124,6 +165,11 @@ public final class RunView implements AutoCloseable {
     /// The present state of a live run, whatever is shown.
     public Snapshot now() {
         return pulse.now();
+    }
+
+    /// See [Pulse#newest].
+    Snapshot newest() {
+        return pulse.newest();
     }
 
     /// Updates the view once a frame from now on.
@@ -155,8 +201,14 @@ public final class RunView implements AutoCloseable {
             // Releases its recording.
             right.attach(new EventHub(), null);
             right.stop();
+            right.listener = null;
         }
         hasRight = false;
+        if (sides != null) {
+            sides = null;
+            layout.flow().setRight(null);
+            choosePicture();
+        }
     }
 
     /// The view of the second cluster; null for none.
@@ -248,6 +300,9 @@ public final class RunView implements AutoCloseable {
 
     private void changeRun() {
         model.changeRun();
+        if (sides != null) {
+            choosePicture();
+        }
         if (listener != null) {
             listener.onAnotherRun();
         }

@@ -65,7 +65,7 @@ record DifferenceStrip(DrawingBuilder drawing, Box area) {
         cells(
                 0,
                 TextStyle.STRONG,
-                List.of(title, text(sides.left()), text(sides.right())),
+                List.of(title, column(sides.left(), sides), column(sides.right(), sides)),
                 List.of(Ink.MUTED, Ink.MUTED, Ink.MUTED));
         List<Row> rows =
                 Stream.concat(differences.different().stream(), differences.same().stream())
@@ -100,6 +100,15 @@ record DifferenceStrip(DrawingBuilder drawing, Box area) {
                             said,
                             box));
         }
+    }
+
+    /// Only the value if the setting's name leaves no room for it.
+    private String column(SettingChange change, SideBySide sides) {
+        double width = (area.width() / 2 - MARGIN) / 4 - DOT;
+        boolean fits =
+                Stream.of(text(sides.left()), text(sides.right()))
+                        .allMatch(each -> drawing.fit(each, width, TextStyle.STRONG).equals(each));
+        return fits ? text(change) : change.value();
     }
 
     private static Ink ink(Row row, long count, Ink usual) {

@@ -9,35 +9,42 @@ import dev.vitrine.run.action.ActionLog;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
-/// What two running clusters have got, and when they parted. It sees each of their states, also
-/// those that no picture shows. Thread-safe.
+/// What two running clusters have got, and when they parted. It also sees states that no picture
+/// shows. Thread-safe.
 public final class SideHistory {
-    private final RightSide side;
+    private final SideBySide sides;
+    private final Supplier<List<ActionLog.Done>> actions;
 
     /// What the producers send by themselves in a second.
-    private final long slack;
+    private final DoubleSupplier rate;
 
     private final Parting parting = new Parting();
     private Snapshot left = Snapshot.EMPTY;
     private Snapshot right = Snapshot.EMPTY;
 
-    private SideHistory(Lesson lesson, RightSide side) {
-        this.side = side;
-        this.slack =
-                (long)
-                        Math.ceil(
-                                lesson.actions().stream()
-                                        .mapToDouble(each ->
-                                                each instanceof Action.StartProducer(var plan)
-                                                        ? plan.recordsPerSecond()
-                                                        : 0)
-                                        .sum());
+    /// The caller passes the states to [#observe].
+    ///
+    /// @param actions the newest actions for the time line
+    public SideHistory(
+            SideBySide sides, Supplier<List<ActionLog.Done>> actions, DoubleSupplier rate) {
+        this.sides = sides;
+        this.actions = actions;
+        this.rate = rate;
     }
 
-    /// Call it before the lesson plays.
+    /// Sees each state of a lesson. Call it before the lesson plays.
     public static SideHistory follow(Lesson lesson, RightSide side) {
-        SideHistory history = new SideHistory(lesson, side);
+        double rate =
+                lesson.actions().stream()
+                        .mapToDouble(each ->
+                                each instanceof Action.StartProducer(var plan)
+                                        ? plan.recordsPerSecond()
+                                        : 0)
+                        .sum();
+        SideHistory history = new SideHistory(side.sides(), side::actions, () -> rate);
         side.follow(history::takeLeft, history::takeRight);
         return history;
     }
@@ -54,24 +61,29 @@ public final class SideHistory {
 
     private void compare() {
         // The clusters start one after the other, so they differ before the first step.
-        if (!parting.hasLasted() && !side.actions().isEmpty()) {
-            parting.observe(
-                    !between(left, right).different().isEmpty(),
-                    Math.max(left.atMs(), right.atMs()));
+        if (!parting.hasLasted() && !actions.get().isEmpty()) {
+            observe(left, right);
         }
     }
 
+    /// Takes the next states of both clusters.
+    public synchronized void observe(Snapshot onLeft, Snapshot onRight) {
+        parting.observe(
+                !between(onLeft, onRight).different().isEmpty(),
+                Math.max(onLeft.atMs(), onRight.atMs()));
+    }
+
     Differences between(Snapshot onLeft, Snapshot onRight) {
-        return Differences.of(onLeft, onRight, slack);
+        return Differences.of(onLeft, onRight, (long) Math.ceil(rate.getAsDouble()));
     }
 
     SideBySide sides() {
-        return side.sides();
+        return sides;
     }
 
     /// The newest actions before a time.
     List<ActionLog.Done> actionsBefore(long ms) {
-        return side.actions().stream().filter(each -> each.atMs() < ms).toList();
+        return actions.get().stream().filter(each -> each.atMs() < ms).toList();
     }
 
     /// When the clusters parted; empty if they had not by a time.

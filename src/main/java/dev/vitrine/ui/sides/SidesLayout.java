@@ -10,9 +10,11 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
+import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.RecordLink;
 import dev.vitrine.ui.stage.ReceivedRecords;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
@@ -52,6 +54,12 @@ public final class SidesLayout implements DrawingSource {
     private long changedAtMs;
     private long waitsSinceMs;
 
+    /// Where the right stage begins.
+    private double middle;
+
+    /// The height of the window's controls below the strip; 0 in a lesson.
+    private double below;
+
     /// @param left the right stage gets its options
     /// @param contents the records of the right cluster, like `received`
     public SidesLayout(
@@ -64,6 +72,34 @@ public final class SidesLayout implements DrawingSource {
         right.setContents(contents);
         right.setReceived(received);
         left.flow().setRight(right.flow());
+    }
+
+    /// Lets the user explore both stages, in the window with all panels.
+    ///
+    /// @param controlsHeight stays free below the strip
+    public void explore(double controlsHeight) {
+        below = controlsHeight;
+        right.setOnPress(element -> !isRecord(element) && left.pressed(element));
+    }
+
+    /// The panel would show the record of the left cluster, which may be another one.
+    private static boolean isRecord(DrawnElement element) {
+        return element.role() == DrawnElement.Role.RECORD || element.value() instanceof RecordLink;
+    }
+
+    @Override
+    public boolean pressed(DrawnElement element) {
+        return (element.bounds().centreX() < middle ? left : right).pressed(element);
+    }
+
+    @Override
+    public boolean isButton(DrawnElement element) {
+        return left.isButton(element);
+    }
+
+    @Override
+    public boolean moved(Gesture gesture) {
+        return below > 0 && left.moved(gesture);
     }
 
     /// The state of the right cluster for the next drawings.
@@ -102,13 +138,15 @@ public final class SidesLayout implements DrawingSource {
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         right.followOptions(left);
+        right.choose(left.chosen());
         double half = Math.floor(input.width() / 2);
+        middle = half;
         DrawingInput one =
                 new DrawingInput(
                         input.snapshot(),
                         Math.max(input.nowMs(), onRight.atMs()),
                         half,
-                        Math.max(0, input.height() - AROUND),
+                        Math.max(0, input.height() - AROUND - below),
                         input.travelMs(),
                         input.selection(),
                         input.highlight(),
@@ -133,7 +171,28 @@ public final class SidesLayout implements DrawingSource {
                         shown,
                         history.actionsBefore(input.nowMs()),
                         history.partedAtMs(input.nowMs(), !shown.different().isEmpty()));
-        return drawing.drawing(input.width(), bottom + DifferenceStrip.HEIGHT);
+        double end = bottom + DifferenceStrip.HEIGHT;
+        if (below > 0) {
+            drawing.add(
+                    new Shape.Plate(
+                            new Box(0, end, input.width(), below),
+                            0,
+                            Tint.of(Ink.PANEL),
+                            null,
+                            0,
+                            Shape.Dash.SOLID));
+            drawing.label(
+                    MARGIN,
+                    end + below / 2,
+                    drawing.fit(
+                            say("Panels and console: left cluster"),
+                            input.width() / 3,
+                            TextStyle.BODY),
+                    TextStyle.BODY,
+                    Ink.MUTED,
+                    Tint.of(Ink.PANEL));
+        }
+        return drawing.drawing(input.width(), end + below);
     }
 
     /// Compares what the stages show, which may be behind the clusters.

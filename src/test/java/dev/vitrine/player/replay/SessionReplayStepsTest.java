@@ -8,6 +8,8 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.lesson.SettingChange;
+import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.player.StateComparison;
 import dev.vitrine.projection.Projector;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -115,6 +117,38 @@ final class SessionReplayStepsTest {
 
     private void hasSent(long records) {
         emit(new Event.ProducerProgressed(Event.OUTSIDE, nowMs, "shop", records, records, 0, 0));
+    }
+
+    @Test
+    void twoClustersKeepTheEarlierLeftValueAndPlaceRecordsThemselves() {
+        execute(create("orders", 2));
+        appears("orders", 2);
+        startsShop(0);
+        hasSent(3);
+        holds("orders", 3);
+        SessionReplay replay =
+                SessionReplay.of(
+                        Lesson.Topology.ofBrokers(3, Map.of()),
+                        actionLog,
+                        nowMs + 1,
+                        ms -> past.floorEntry(ms).getValue());
+        SideBySide acks = sides(replay, "shop acks=1", "shop acks=0");
+        SideBySide size = sides(replay, "orders partitions=1", "orders partitions=6");
+
+        assertThat(replay.lesson(null, acks).actions()).contains(new Action.Send("shop", 3, 0));
+        assertThat(replay.lesson(acks, size).actions())
+                .contains(new Action.Send("shop", 3, LessonProducer.AS_PLANNED))
+                .anyMatch(each ->
+                        each instanceof Action.StartProducer(var plan) && plan.acks().equals("1"));
+        assertThat(replay.lesson(acks, null).sideBySide()).isNull();
+    }
+
+    private static SideBySide sides(SessionReplay replay, String left, String right) {
+        return new SideBySide(
+                SettingChange.parse(left, replay.lesson()),
+                SettingChange.parse(right, replay.lesson()),
+                "",
+                "");
     }
 
     @Test

@@ -1,0 +1,139 @@
+package dev.vitrine.ui.course;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.SideBySide;
+import dev.vitrine.player.replay.ReplayAudience;
+import dev.vitrine.player.replay.SessionReplay;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.ui.common.Notifications;
+import dev.vitrine.ui.run.Branch;
+import dev.vitrine.ui.run.Branch.Origin;
+import dev.vitrine.ui.run.Branch.Script;
+import dev.vitrine.ui.run.CurrentSession;
+import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.run.TimeTravel;
+
+import javafx.application.Platform;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+/// Forks runs: a new cluster replays the actions up to a moment, then the user continues. The
+/// original run is kept. On the JavaFX thread.
+public record Forks(
+        Sessions sessions, TimeTravel travel, CurrentSession current, Notifications notifications) {
+
+    /// Forks the run at the shown moment.
+    public void fork() {
+        Branch from = travel.branches().shown();
+        Script script = from.script();
+        Lesson played = script == null ? null : script.lesson();
+        OptionalLong at = travel.pastMs();
+        if (at.isEmpty()) {
+            notifications.info(
+                    say(
+                            "Go to an earlier moment first. A fork starts at the moment that is"
+                                    + " shown."));
+        } else if (played != null && played.isChallenge()) {
+            notifications.info(
+                    say("A challenge can't be forked. Go back to the lesson and start over."));
+        } else if (played != null && played.sideBySide() != null) {
+            notifications.info(say("A lesson with two clusters can't be forked."));
+        } else if (script == null) {
+            notifications.error(
+                    say("You can only fork a run that started with a new cluster in this window."));
+        } else if (script.actionLog().fullAtMs() <= at.getAsLong()) {
+            notifications.error(
+                    say(
+                            "The action log was already full at that point. Fork the run at an"
+                                    + " earlier moment."));
+        } else if (played != null) {
+            forkLesson(new Origin(from, at.getAsLong()), script, played);
+        } else {
+            forkFreePlay(new Origin(from, at.getAsLong()), script, script.sides(), () -> {});
+        }
+    }
+
+    private void forkLesson(Origin origin, Script script, Lesson played) {
+        announce(origin);
+        LongFunction<Snapshot> past = past(origin);
+        sessions.ask(
+                () -> played.placedAsIn(past.apply(origin.ms())),
+                lesson ->
+                        sessions.playLesson(
+                                lesson,
+                                script.timings(),
+                                origin,
+                                (started, begun) ->
+                                        new ReplayAudience(
+                                                begun,
+                                                started.player().orElseThrow(),
+                                                script.actionLog(),
+                                                origin.ms(),
+                                                past,
+                                                startReplay(started, origin))));
+    }
+
+    /// @param sides how the new run's two clusters differ; null for one cluster
+    /// @param beforeEnd runs just before the running cluster ends
+    void forkFreePlay(
+            Origin origin, Script script, @Nullable SideBySide sides, Runnable beforeEnd) {
+        record Plan(SessionReplay replay, Lesson lesson) {}
+        announce(origin);
+        sessions.ask(
+                () -> {
+                    SessionReplay replay = replay(origin, script);
+                    return new Plan(replay, replay.lesson(script.sides(), sides));
+                },
+                plan -> {
+                    beforeEnd.run();
+                    sessions.replayFreePlay(
+                            plan.lesson,
+                            script.timings(),
+                            origin,
+                            started ->
+                                    new FreePlayReplay(plan.replay, startReplay(started, origin)));
+                });
+    }
+
+    /// Reads the recording, so it is not for the JavaFX thread.
+    static SessionReplay replay(Origin origin, Script script) {
+        return SessionReplay.of(script.topology(), script.actionLog(), origin.ms(), past(origin));
+    }
+
+    private static LongFunction<Snapshot> past(Origin origin) {
+        Recording recording = origin.branch().recording();
+        return ms -> recording.at(recording.momentAt(ms));
+    }
+
+    private void announce(Origin origin) {
+        notifications.progress(
+                say("Replaying run %s up to %s …", origin.branch().number(), origin.clock()));
+    }
+
+    /// Blocks commands until the returned callback runs at the end of the replay.
+    private Consumer<List<String>> startReplay(Session started, Origin origin) {
+        started.setReplaying(true);
+        return differences -> {
+            started.setReplaying(false);
+            Platform.runLater(() -> {
+                if (started == current.session()) {
+                    notifications.progressEnded();
+                    notifications.report(
+                            travel.branches()
+                                    .replayed(
+                                            origin,
+                                            started.cluster().clock().nowMs(),
+                                            differences));
+                }
+            });
+        };
+    }
+}

@@ -1,0 +1,92 @@
+package dev.vitrine.ui.run;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.player.RightSide;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.run.action.ActionLog;
+import dev.vitrine.ui.sides.SideHistory;
+import dev.vitrine.ui.sides.SidesLayout;
+import dev.vitrine.ui.stage.ReceivedRecords;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/// Shows the second cluster of free play on the stage of the first, at the same moment. On the
+/// JavaFX thread.
+final class SecondStage implements RunView.Listener {
+    /// How often the present states are compared, in the pulse's time.
+    private static final long COMPARE_MS = 100;
+
+    private final RunView left;
+    private final RunView right;
+    private final Session session;
+    private final SideHistory history;
+    private final SidesLayout layout;
+
+    /// The highest rate that each producer has had. Its counts stay apart when it stops.
+    private final Map<String, Double> rates = new HashMap<>();
+
+    private OptionalLong pastMs = OptionalLong.empty();
+    private long compareAtMs = Long.MIN_VALUE;
+
+    SecondStage(RunView left, RunView right, Session session, RightSide side) {
+        this.left = left;
+        this.right = right;
+        this.session = session;
+        history =
+                new SideHistory(
+                        side.sides(),
+                        this::actionsOfUser,
+                        () -> rates.values().stream().mapToDouble(Double::doubleValue).sum());
+        layout = new SidesLayout(left.layout(), history, right.records(), ReceivedRecords.NONE);
+        session.player().orElseThrow().lesson().actions().forEach(this::takeRate);
+    }
+
+    SidesLayout layout() {
+        return layout;
+    }
+
+    private List<ActionLog.Done> actionsOfUser() {
+        return session.run().executor().actionLog().newest().stream()
+                .filter(each -> !each.scripted() && !(each.action() instanceof Action.Time))
+                .toList();
+    }
+
+    private void takeRate(Action action) {
+        if (action instanceof Action.StartProducer(var plan)) {
+            rates.merge(plan.name(), plan.recordsPerSecond(), Math::max);
+        }
+    }
+
+    @Override
+    public void onFrame(long frameMs) {
+        OptionalLong wanted = left.travel().pastMs();
+        if (!wanted.equals(pastMs)) {
+            pastMs = wanted;
+            wanted.ifPresentOrElse(right.travel()::goTo, right.travel()::goLive);
+        }
+        // A replay skips time, so there a short difference would seem to last.
+        if (frameMs >= compareAtMs && !session.isReplaying()) {
+            compareAtMs = frameMs + COMPARE_MS;
+            actionsOfUser().forEach(each -> takeRate(each.action()));
+            history.observe(left.newest(), right.newest());
+        }
+    }
+
+    @Override
+    public void onSnapshot(Snapshot snapshot, long nowMs) {
+        if (pastMs.isEmpty()) {
+            session.observeRight(snapshot);
+        }
+        layout.showRight(snapshot);
+        left.stage().redraw();
+    }
+
+    @Override
+    public void onTick() {}
+
+    @Override
+    public void onAnotherRun() {}
+}
