@@ -1004,6 +1004,7 @@
       <id>bench</id>
       <properties>
         <bench>dev.vitrine.ui.FrameBench</bench>
+        <situations>idle,everyday,seek,dense,sides</situations>
       </properties>
       <build>
         <defaultGoal>test-compile exec:exec@frames</defaultGoal>
@@ -1026,6 +1027,7 @@
                     <argument>-Djava.util.logging.config.file=src/test/logging.properties</argument>
                     <argument>--enable-native-access=ALL-UNNAMED</argument>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                    <argument>-Dsituations=${situations}</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>${bench}</argument>

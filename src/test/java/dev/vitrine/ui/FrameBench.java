@@ -12,6 +12,9 @@ import dev.vitrine.ui.run.Session;
 
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
+import javafx.scene.control.Button;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.stage.Stage;
 
 import java.lang.management.ManagementFactory;
@@ -19,7 +22,6 @@ import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -37,6 +39,8 @@ import java.util.concurrent.TimeUnit;
 /// and what the renderer's thread paints. The share of a core is that of all the toolkit's threads,
 /// without the cluster's and the collector's.
 final class FrameBench {
+    private static final List<String> SITUATIONS =
+            List.of("idle", "everyday", "seek", "dense", "sides");
     private static final int WIDTH = 1_440;
     private static final int HEIGHT = 900;
     private static final long WARM_MS = 10_000;
@@ -53,10 +57,12 @@ final class FrameBench {
     private FrameBench() {}
 
     public static void main(String[] args) throws InterruptedException {
-        List<String> wanted =
-                args.length == 0
-                        ? List.of("everyday", "dense", "idle", "seek")
-                        : Arrays.asList(args);
+        String names =
+                args.length > 0 ? String.join(",", args) : System.getProperty("situations", "");
+        List<String> wanted = names.isEmpty() ? SITUATIONS : List.of(names.split(","));
+        if (!SITUATIONS.containsAll(wanted)) {
+            throw new IllegalArgumentException("the situations are " + SITUATIONS);
+        }
         System.out.printf(
                 Locale.ROOT,
                 "%d cores, Java %s, JavaFX %s, window %d × %d, software pipeline%n",
@@ -76,6 +82,9 @@ final class FrameBench {
         }
         if (wanted.contains("dense")) {
             bench.dense();
+        }
+        if (wanted.contains("sides")) {
+            bench.sides();
         }
         Platform.exit();
         System.exit(0);
@@ -171,6 +180,36 @@ final class FrameBench {
                 ms(first),
                 ms(share(works, 0.5)),
                 ms(share(works, 0.99)));
+    }
+
+    private void sides() throws InterruptedException {
+        Shown shown = window(null);
+        WindowParts window = shown.window();
+        Await.until("the cluster runs", () -> window.session() != null);
+        Session one = window.session();
+        one.awaitReady();
+        one.create(new Forms.Topic("orders", 3, 3, 2));
+        one.start(new Forms.Producer("checkout", "orders", "all", 10, "", 100));
+        one.start(new Forms.Consumer("billing-1", "billing", "orders"));
+        Fx.on(() -> {
+            ((MenuButton) window.scene().lookup("#time-run"))
+                    .getItems().stream()
+                            .filter(each -> "time-sides".equals(each.getId()))
+                            .forEach(MenuItem::fire);
+            return true;
+        });
+        Await.until("the form", () -> window.scene().lookup("#sides-form-submit") != null);
+        Fx.on(() -> {
+            ((Button) window.scene().lookup("#sides-form-submit")).fire();
+            return true;
+        });
+        Await.until(
+                "two clusters",
+                () ->
+                        window.stage().drawing().element("right-broker-3") != null
+                                && !window.session().isReplaying());
+        measure(shown, "sides: two clusters, each with 10 records a second and a consumer");
+        shown.close();
     }
 
     private void dense() throws InterruptedException {
