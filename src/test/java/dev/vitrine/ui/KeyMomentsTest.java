@@ -9,6 +9,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.view.View;
 import dev.vitrine.ui.view.groups.GroupsView;
 import dev.vitrine.ui.view.ledger.LedgerView;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Checks the picture of the lesson view at the key moment of each lesson, and of the first screen.
 ///
@@ -91,7 +93,12 @@ final class KeyMomentsTest {
         try (Recording recording = RecordingFile.open(run(id))) {
             Snapshot snapshot = recording.at(recording.size());
             LedgerPage ledger = recording.ledgerAt(Long.MAX_VALUE);
-            return Fx.on(() -> picture(lesson, moment, snapshot, ledger, recording.firstMs()));
+            Consumer<LessonLayout> right =
+                    lesson.sideBySide() == null
+                            ? _ -> {}
+                            : new StoredRightSide(lesson, RUNS).read(recording);
+            return Fx.on(
+                    () -> picture(lesson, moment, snapshot, ledger, recording.firstMs(), right));
         }
     }
 
@@ -100,9 +107,11 @@ final class KeyMomentsTest {
             LessonMoment moment,
             Snapshot snapshot,
             LedgerPage ledger,
-            long firstMs) {
+            long firstMs,
+            Consumer<LessonLayout> right) {
         LessonScreen screen = new LessonScreen(WIDTH, HEIGHT);
         RecordedAccess access = new RecordedAccess(moment, ledger);
+        right.accept(screen.window().layout());
         screen.show(lesson, moment, snapshot, access);
         View picture = picture(moment.aim(), access, firstMs);
         if (picture != null) {

@@ -13,6 +13,7 @@ import dev.vitrine.live.EventHub;
 import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.player.Player;
+import dev.vitrine.player.RightSide;
 import dev.vitrine.player.Turn;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -22,6 +23,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.LogReadText;
 import dev.vitrine.run.RecordRow;
@@ -45,6 +47,7 @@ final class LessonRecorder extends StepAudience {
     /// With this number of orders, the first screen shows what the cluster does.
     private static final long ORDERS_OF_WELCOME = 6;
 
+    private final LiveRun live;
     private final Subscription events;
     private final Recording recording;
     private final String key;
@@ -52,8 +55,12 @@ final class LessonRecorder extends StepAudience {
     private final Map<String, LessonMoment.Log> logs = new TreeMap<>();
     private @Nullable LessonMoment moment;
 
-    private LessonRecorder(Player player, Subscription events, Recording recording) {
+    /// Records the second cluster; null for none.
+    private @Nullable LessonRecorder right;
+
+    private LessonRecorder(Player player, LiveRun live, Subscription events, Recording recording) {
         super(player);
+        this.live = live;
         this.events = events;
         this.recording = recording;
         this.isWelcome = player.lesson().id().equals("welcome");
@@ -80,11 +87,21 @@ final class LessonRecorder extends StepAudience {
     /// @param texts gets everything else
     static void record(Lesson lesson, Path run, Path texts) throws IOException {
         EventHub hub = new EventHub();
+        EventHub rightHub = new EventHub();
         try (Subscription events = hub.open(EVENTS_MAX);
                 Recording recording = new Recording();
-                Player player = Player.open(lesson, lesson.timings(), hub, config -> config)) {
+                Subscription rightEvents = rightHub.open(EVENTS_MAX);
+                Recording rightRecording = new Recording();
+                Player player =
+                        Player.open(lesson, lesson.timings(), hub, rightHub, config -> config)) {
             player.run().workload().journal(recording::add);
-            LessonRecorder recorder = new LessonRecorder(player, events, recording);
+            LessonRecorder recorder = new LessonRecorder(player, player.run(), events, recording);
+            RightSide side = player.right();
+            if (side != null) {
+                side.run().workload().journal(rightRecording::add);
+                recorder.right =
+                        new LessonRecorder(player, side.run(), rightEvents, rightRecording);
+            }
             try {
                 player.play(recorder);
             } catch (InterruptedException e) {
@@ -96,7 +113,16 @@ final class LessonRecorder extends StepAudience {
                 RecordingFile.save(recording, lesson.title(), run);
                 moment.write(texts);
             }
+            if (side != null) {
+                new StoredRightSide(lesson, run.getParent())
+                        .write(rightRecording, recorder.right.moment, side.actions());
+            }
         }
+    }
+
+    @Override
+    LiveRun run() {
+        return live;
     }
 
     /// The student changes nothing, so the test of a challenge fails.
@@ -134,6 +160,9 @@ final class LessonRecorder extends StepAudience {
 
     @Override
     public void onStepDone(String number, Step step, Snapshot snapshot) {
+        if (right != null) {
+            right.onStepDone(number, step, snapshot);
+        }
         Snapshot now;
         do {
             events.drain(recording::add);
@@ -150,7 +179,7 @@ final class LessonRecorder extends StepAudience {
         return now.clients().stream()
                 .filter(ClientView::isHere)
                 .allMatch(client -> {
-                    long read = player.run().workload().ledger().consumed(client.name()).records();
+                    long read = live.workload().ledger().consumed(client.name()).records();
                     Consumed reported = client.consumed();
                     return read == 0 || (reported != null && reported.consumed() == read);
                 });
@@ -180,11 +209,10 @@ final class LessonRecorder extends StepAudience {
         long next = from;
         while (next < log.logEndOffset()) {
             LoggedRecords part =
-                    player.run()
-                            .cluster()
+                    live.cluster()
                             .records(log.node(), id.topic(), id.partition(), next, RECORDS_MAX)
                             .join();
-            rows.addAll(LogReadText.of(part, player.run().workload()::idOf).rows());
+            rows.addAll(LogReadText.of(part, live.workload()::idOf).rows());
             if (part.to() <= next) {
                 break;
             }

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
+import dev.vitrine.run.LiveRun;
 import dev.vitrine.ui.model.ShownQuestion;
 import dev.vitrine.workload.ConsumerHistory;
 import dev.vitrine.workload.ReceivedRecord;
@@ -27,6 +28,11 @@ abstract class StepAudience implements Audience {
 
     StepAudience(Player player) {
         this.player = player;
+    }
+
+    /// The run whose moments it remembers.
+    LiveRun run() {
+        return player.run();
     }
 
     @Override
@@ -69,11 +75,10 @@ abstract class StepAudience implements Audience {
             List<LessonMoment.Log> logs) {
         int dot = number.indexOf('.');
         Map<String, List<ReceivedRecord>> received = new TreeMap<>();
-        for (String client : player.run().workload().clients()) {
+        for (String client : run().workload().clients()) {
             received.put(
                     client,
-                    player.run()
-                            .workload()
+                    run().workload()
                             .history()
                             .newest(client, Long.MAX_VALUE, ConsumerHistory.RECORDS_MAX));
         }
