@@ -29,7 +29,7 @@ record ComparisonChart(ComparisonTable table) implements DrawingSource {
     private static final double HEAD = 34;
     private static final double CARD_WIDTH_MIN = 300;
     private static final double ROW_MIN = 20;
-    private static final double ROW_MAX = 40;
+    private static final double ROW_MAX = 56;
     private static final double RANGE_END = 4;
     private static final Tint CARD = Tint.of(Ink.CARD);
 

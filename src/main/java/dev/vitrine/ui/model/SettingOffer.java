@@ -10,6 +10,7 @@ import dev.vitrine.lesson.LessonSettings.Holder;
 import dev.vitrine.workload.WorkloadException;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,8 +36,18 @@ public record SettingOffer(Lesson lesson, int valuesMax) {
                     new Suggestion(Owner.BROKERS, "replica.lag.time.max.ms", "3000,30000"),
                     new Suggestion(Owner.BROKERS, "auto.leader.rebalance.enable", "true,false"));
 
+    /// Those that the lesson measures come first.
     public List<Holder> holders() {
-        return new LessonSettings(lesson).holders();
+        return new LessonSettings(lesson)
+                .holders().stream()
+                        .sorted(Comparator.comparing(each -> !isMeasured(each)))
+                        .toList();
+    }
+
+    private boolean isMeasured(Holder holder) {
+        return lesson.measures().stream()
+                .flatMap(each -> Stream.of(each.value().toString().split("[(),\\s]+")))
+                .anyMatch(holder.name()::equals);
     }
 
     /// `Producer shop`

@@ -29,6 +29,15 @@ final class SettingOfferTest {
         }
     }
 
+    @Test
+    void whatTheLessonMeasuresComesFirst() {
+        Lesson batching = LessonReader.read(Path.of("scenarios/batching.json"));
+
+        assertThat(new SettingOffer(batching, 4).holders())
+                .extracting(Holder::name)
+                .startsWith("shop", "orders");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
