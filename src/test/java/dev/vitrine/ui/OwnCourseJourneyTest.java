@@ -131,6 +131,9 @@ final class OwnCourseJourneyTest {
                             && model.phaseProperty().get() == Phase.RUNNING;
                 });
         assertThat(new LessonStudent(open, true).playToItsEnd()).as(id).isEqualTo(Phase.FINISHED);
+        if (Fx.on(() -> model.trial().isShown())) {
+            open.click("#main-button");
+        }
     }
 
     private Path packed(String name) throws IOException {
