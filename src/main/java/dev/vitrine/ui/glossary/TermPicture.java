@@ -131,6 +131,7 @@ record TermPicture(
             case TOPIC -> of("keys", FIRST).at(ORDERS).with(PARTITION);
             case RECORD -> of("log", FIRST).atRecords(Sign.RECORDS, 2, 3);
             case OFFSET -> of("log", FIRST).at(Sign.OFFSETS, ORDERS_0).with(OFFSET);
+            case TIMESTAMP -> of("offset-reset", FIRST).large().atRecords(Sign.TIMES, 3, 4);
             case LOG -> of("log", FIRST).at(ORDERS_0).with(OFFSET);
             case PRODUCER -> of("log").at(SHOP);
             case CONSUMER -> of("orders").at(KITCHEN);
@@ -139,6 +140,13 @@ record TermPicture(
                             .at(new Subject.OfPartition("orders", 1))
                             .with(PARTITION, OFFSET);
             case KEY -> of("keys", SHOP_CARD).at(Sign.NOTE, SHOP).with(PARTITION, KEY);
+            case HOT_KEY ->
+                    of("hot-key", FIRST)
+                            .large()
+                            .at(new Subject.OfPartition("orders", 2))
+                            .with(PARTITION, KEY);
+            case SALTING ->
+                    of("salting", FIRST).large().at(Sign.RECORDS, ORDERS).with(PARTITION, KEY);
             case BATCH -> of("batch", FIRST).at(Sign.BATCH, ORDERS_0).with(OFFSET, BATCH);
             case LINGERING -> of("lingering", SHOP_CARD).at(Sign.LINGERING, SHOP).with(BATCH);
             case COMPRESSION ->
@@ -159,6 +167,10 @@ record TermPicture(
                     of("latest", "group-accounting")
                             .at(Sign.START, new Subject.OfClient("accounting"))
                             .with(OFFSET, CONSUMER_GROUP, COMMITTED_OFFSET, AUTO_OFFSET_RESET);
+            case OFFSET_RESET ->
+                    of("offset-reset", FIRST)
+                            .at(Sign.RESET, GROUP)
+                            .with(OFFSET, CONSUMER_GROUP, COMMITTED_OFFSET);
             case DEAD_LETTER_TOPIC ->
                     of("dead-letters", FIRST)
                             .large()
@@ -267,6 +279,12 @@ record TermPicture(
                     of("reassignment", FIRST, THIRD)
                             .at(Sign.REPLICA_LIST, ORDERS_0, broker(3))
                             .with(LEADER, REASSIGNMENT);
+            case ROLLING_RESTART ->
+                    of("clean-stop", FIRST, THIRD)
+                            .at(Sign.STATE, broker(1))
+                            .with(LEADER, ISR, MIN_INSYNC_REPLICAS);
+            case CONTROLLED_SHUTDOWN ->
+                    of("clean-stop", FIRST, SECOND).at(Sign.HANDOVER, broker(2)).with(LEADER);
             case CONTROLLER -> of("quorum", "majority").at(Sign.ACTIVE_CONTROLLER).with(CONTROLLER);
             case QUORUM -> of("quorum").at(Sign.MAJORITY).with(CONTROLLER, QUORUM);
             case RACK -> of("racks", FIRST, THIRD).at(Sign.RACK).with(RACK);
