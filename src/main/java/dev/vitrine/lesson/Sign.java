@@ -64,6 +64,7 @@ public enum Sign {
     ON_FAILURE("what a consumer does with a record that it cannot process"),
     DEAD_LETTER("the words at a dead-letter topic, and at the records that were copied to it"),
     TWICE("the word at records that were read or stored twice"),
+    REPEATED("the word at records that equal an earlier one; shown only while a text refers to it"),
     LOST("the word at acknowledged records that are lost"),
     DELETED("records that a log deleted"),
     UNACKNOWLEDGED("the words at truncated records that were never acknowledged"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
@@ -68,6 +69,11 @@ final class LessonRecorder extends StepAudience {
     }
 
     private static String key(Lesson lesson) {
+        Diagnosis diagnosis = lesson.diagnosis();
+        if (diagnosis != null) {
+            // The window hides the stage until the student has named the cause.
+            return "1." + (diagnosis.faultStep() + 1);
+        }
         String key = "";
         int most = 0;
         for (int chapter = 0; chapter < lesson.chapters().size(); chapter++) {

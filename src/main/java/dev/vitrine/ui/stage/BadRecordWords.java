@@ -54,7 +54,7 @@ record BadRecordWords(SignLines lines, StageContent content, RecordContents cont
                 .toList();
     }
 
-    private static boolean failsOn(ClientView client, Cell cell) {
+    static boolean failsOn(ClientView client, Cell cell) {
         RecordRow row = cell.record();
         return row != null && new ShownConsumer(client.settings()).failsOn(row.value());
     }

@@ -45,6 +45,17 @@ record CardWords(DrawingBuilder drawing, StageContent content, BrokerCards broke
 
     /// After the records of a replica, below them in a high row, or else in the header.
     void atRow(int node, TopicPartition id, Pill pill) {
+        List<Double> lines = linesOfRow(node, id);
+        lines.add(brokers.headerY(node));
+        write(node, pill, lines);
+    }
+
+    /// Like [#atRow], for words that would seem to be about the broker in its header.
+    void inRow(int node, TopicPartition id, Pill pill) {
+        write(node, pill, linesOfRow(node, id));
+    }
+
+    private List<Double> linesOfRow(int node, TopicPartition id) {
         Subject replica = new Subject.OfReplica(id.topic(), id.partition(), node);
         List<Double> lines = new ArrayList<>(List.of(brokers.wireY(node, id)));
         drawing.drawing(0, 0).elements().stream()
@@ -53,8 +64,7 @@ record CardWords(DrawingBuilder drawing, StageContent content, BrokerCards broke
                 .map(DrawnElement::bounds)
                 .filter(row -> row.height() >= HIGH_ROW)
                 .forEach(row -> lines.add(row.bottom() - GAP - DrawingBuilder.PILL_HEIGHT / 2));
-        lines.add(brokers.headerY(node));
-        write(node, pill, lines);
+        return lines;
     }
 
     private void write(int node, Pill pill, List<Double> lines) {

@@ -204,7 +204,7 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         }
         if (record.again()) {
             spans.add(
-                    new CardPart.Span(say("read twice"), TextStyle.SMALL_STRONG, Ink.WARNING_TEXT));
+                    new CardPart.Span(say("read again"), TextStyle.SMALL_STRONG, Ink.WARNING_TEXT));
         }
         return new CardPart.Line(spans);
     }

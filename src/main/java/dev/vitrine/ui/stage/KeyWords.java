@@ -120,10 +120,11 @@ record KeyWords(SignLines lines, StageContent content, RecordContents contents) 
         String fate = isNewest ? ofNewest(group, all) : ofOlder(group, record, all.getLast());
         String text = fate.isEmpty() ? age : age + ": " + fate;
         Ink ink = fate.isEmpty() ? Ink.WARNING_TEXT : Ink.DANGER_TEXT;
+        boolean fits = lines.drawing().pillWidth(fate) <= RecordWords.roomBelowCell(lines);
         return new RecordWords.Word(
                 "key-order-" + group,
                 text,
-                fate.isEmpty() ? age : fate,
+                fate.isEmpty() || !fits ? age : fate,
                 text,
                 reader.meaning(Sign.KEY_ORDER, ink, lines.replica()));
     }

@@ -50,6 +50,7 @@ record LogSigns(Replication replication, LogDrawing drawn, FreeRoom room) {
             new LostPlaces(signs).draw();
             new FramedRecords(signs).draw();
         }
+        new BadRecordFrame(signs).draw();
         // In several logs that grow the names would come and go. The legend explains the line.
         if (!content.isExplored() || content.partitions().size() == 1) {
             new MarkLines(signs).draw();

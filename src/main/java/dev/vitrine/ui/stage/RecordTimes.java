@@ -1,5 +1,7 @@
 package dev.vitrine.ui.stage;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
@@ -16,6 +18,7 @@ import java.util.List;
 /// Writes the time of day of each record's timestamp below its offset.
 record RecordTimes(SignLines lines, StageContent content) {
     private static final double HEIGHT = 18;
+    private static final double GAP = 8;
     private static final Ink INK = Ink.ACCENT;
 
     /// The height of their line; 0 unless a text refers to them.
@@ -32,6 +35,7 @@ record RecordTimes(SignLines lines, StageContent content) {
         }
         DrawingBuilder drawing = lines.drawing();
         double top = lines.track().box().bottom() + RecordMeasures.belowCells(content) - HEIGHT;
+        Box last = null;
         for (Cell cell : cells) {
             RecordRow record = cell.record();
             if (record == null || record.timestampMs() < 0) {
@@ -53,7 +57,20 @@ record RecordTimes(SignLines lines, StageContent content) {
                         text,
                         box,
                         meaning.at(cell.offset(), cell.offset() + 1));
+                last = box;
             }
+        }
+        if (last != null) {
+            caption(last);
+        }
+    }
+
+    private void caption(Box last) {
+        String text = say("timestamps");
+        double x = last.right() + GAP;
+        if (x + lines.drawing().width(text, TextStyle.STRONG) <= lines.track().box().right()) {
+            lines.drawing()
+                    .label(x, last.centreY(), text, TextStyle.STRONG, INK, lines.track().on());
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
@@ -26,6 +27,9 @@ import java.util.function.Function;
 /// Writes words at records: "skipped" and "×2" for a group, and for the log "stored twice", "sent
 /// later" and the state of a transaction. Neighbours share a word that is wider than a cell.
 record RecordWords(SignLines lines) {
+    /// How much wider than its cells a word below them may be, as a share of a cell's pitch.
+    private static final double REACH_BELOW = 0.6;
+
     /// @param brief for a place where the text does not fit
     record Word(String id, String text, String brief, String tip, SignMeaning meaning) {}
 
@@ -55,7 +59,7 @@ record RecordWords(SignLines lines) {
         long shown = cells.stream().filter(other -> id.equals(id(other))).count();
         long copies = Math.max(shown, fate == null ? 0 : fate.copies());
         if (copies < 2) {
-            return null;
+            return repeated(cell, cells, options);
         }
         String text = copies == 2 ? say("stored twice") : say("stored %s times", copies);
         return new Word(
@@ -64,6 +68,27 @@ record RecordWords(SignLines lines) {
                 copies == 2 ? say("twice") : say("%s times", copies),
                 text,
                 SignMeaning.of(Sign.TWICE, Ink.WARNING_TEXT, lines.replica()));
+    }
+
+    /// A pipeline that repeats its work writes a new record with the same content. Equal records
+    /// can also be intended, so the word waits for a text.
+    private @Nullable Word repeated(Cell cell, List<Cell> cells, StageOptions options) {
+        SignMeaning meaning = SignMeaning.of(Sign.REPEATED, Ink.DANGER_TEXT, lines.replica());
+        if (!options.refersTo(meaning) || cells.stream().noneMatch(other -> repeats(cell, other))) {
+            return null;
+        }
+        String text = say("duplicate");
+        return new Word("repeated", text, text, text, meaning);
+    }
+
+    private static boolean repeats(Cell cell, Cell earlier) {
+        RecordRow record = cell.record();
+        RecordRow first = earlier.record();
+        return record != null
+                && first != null
+                && earlier.offset() < cell.offset()
+                && id(earlier) != null
+                && RecordText.saySame(record, first);
     }
 
     /// Committed records and markers are the usual thing, so their words wait for a text.
@@ -176,7 +201,7 @@ record RecordWords(SignLines lines) {
         // A word may reach as far as the middle between its cells and the ticks of the next ones.
         Box cells = lines.at(line, run.from(), run.to());
         // No ticks are in the line above the cells.
-        double reach = line.bottom() <= lines.track().box().y() ? 0.9 : 0.6;
+        double reach = line.bottom() <= lines.track().box().y() ? 0.9 : REACH_BELOW;
         double widest = cells.width() + lines.track().window().pitch() * reach;
         for (String text : List.of(word.text, word.brief)) {
             double needed = Math.max(cells.width(), drawing.pillWidth(text));
@@ -185,6 +210,11 @@ record RecordWords(SignLines lines) {
             }
         }
         draw(cells, drawing.fit(word.brief, cells.width() - 2, TextStyle.STRONG), run);
+    }
+
+    /// The widest word that fits below one cell.
+    static double roomBelowCell(SignLines lines) {
+        return lines.track().window().cellWidth() + lines.track().window().pitch() * REACH_BELOW;
     }
 
     /// Moves a word at the first cell into its line.

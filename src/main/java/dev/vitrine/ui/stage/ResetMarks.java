@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.OffsetResets;
 import dev.vitrine.projection.snapshot.OffsetResets.Rewind;
@@ -15,8 +16,10 @@ import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.stage.ReaderMarks.Reader;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.workload.NewOffsets;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Shows beside a group's flag what a reset of its offset did: the words that it was refused, or an
 /// arrow from the former offset back to the flag.
@@ -41,8 +44,37 @@ record ResetMarks(SignLines lines, Reader reader, Box flag) {
             resets.rewinds().stream()
                     .filter(each -> each.id().equals(lines.log().row().log().id()))
                     .filter(each -> each.to() == reader.committed())
-                    .forEach(each -> arrow(each, reset));
+                    .forEach(each -> {
+                        arrow(each, reset);
+                        options.actions().forEach(action -> time(action, reset));
+                    });
         }
+    }
+
+    /// Names the time to which the step has reset the group. The brokers learn only the offset.
+    private void time(Action action, SignMeaning meaning) {
+        if (action instanceof Action.SetOffsets(var offsets)
+                && offsets.group().equals(reader.group().name())
+                && offsets.topic().equals(lines.log().row().log().id().topic())
+                && offsets.position() instanceof NewOffsets.Position.Time(var time)
+                && isFirstFrom(time.epochMs())) {
+            String text = say("reset to %s", time.timeOfDay());
+            double width = lines.drawing().pillWidth(text);
+            Box box = SignLines.in(flag, flag.x() - GAP - width, width);
+            if (lines.take(box)) {
+                lines.drawing().pill(box.centreX(), box.centreY(), text, Ink.ACCENT, true);
+                lines.describe(id("reset-time"), text, text, box, meaning);
+            }
+        }
+    }
+
+    /// Whether the flag is at the first record from a time on. It may be from another reset.
+    private boolean isFirstFrom(long timeMs) {
+        return lines.log().row().cells(lines.track().window()).stream()
+                .flatMap(cell -> Stream.ofNullable(cell.record()))
+                .filter(record -> record.timestampMs() >= timeMs)
+                .limit(1)
+                .anyMatch(record -> record.offset() == reader.committed());
     }
 
     private void refused(SignMeaning meaning) {

@@ -61,6 +61,11 @@ record StageGeometry(
     /// Beside the cards of several brokers, for what goes from one to another.
     private static final double BESIDE_BROKERS = 150;
 
+    /// On a narrower stage, such as one of two, lanes leave only the room for a copy line there.
+    private static final double HALF_STAGE_MAX = 800;
+
+    private static final double COPY_LINE = 38;
+
     /// The side columns that take room. In a lesson a column without clients leaves its room to the
     /// brokers.
     ///
@@ -181,6 +186,9 @@ record StageGeometry(
             right = 0;
         } else if (!load.sides().hasRight()) {
             gapRight = load.brokers() > 1 ? Math.min(BESIDE_BROKERS, gapRight + right / 2) : 0;
+            if (gapMin > 0 && width < HALF_STAGE_MAX) {
+                gapRight = Math.min(gapRight, COPY_LINE);
+            }
             gapRight = Math.round(gapRight);
             right = 0;
         }

@@ -27,6 +27,7 @@ record TopicWords(CardWords words) {
             }
         }
         content().partitions().forEach(this::empty);
+        content().partitions().forEach(this::tookOver);
         for (NodeView broker : content().brokers()) {
             Subject subject = new Subject.OfNode(broker.id());
             if (refersTo(Sign.NO_REPLICA, subject) && content().rowsOn(broker.id()).isEmpty()) {
@@ -105,6 +106,7 @@ record TopicWords(CardWords words) {
                     Sign.SHARE,
                     isHot ? Ink.DANGER_TEXT : Ink.ACCENT,
                     say("got %s of %s {record|records}", own, all),
+                    say("%s of %s", own, all),
                     own + "/" + all);
         }
     }
@@ -115,6 +117,24 @@ record TopicWords(CardWords words) {
         if (partition.logEnd() == 0 && refersTo(Sign.NOTHING_MOVED, subject)) {
             String whole = say("empty: old records do not move here");
             write(partition, Sign.NOTHING_MOVED, Ink.ACCENT, whole, say("stays empty"));
+        }
+    }
+
+    /// With only one partition, [ReplicaWords] says this in the header.
+    private void tookOver(PartitionView partition) {
+        if (!refersTo(Sign.TOOK_OVER, new Replication(content(), partition).subject())) {
+            return;
+        }
+        int usual = partition.preferredLeader();
+        if (content().partitions().size() > 1
+                && content().isUp(partition.leader())
+                && !content().isUp(usual)) {
+            write(
+                    partition,
+                    Sign.TOOK_OVER,
+                    Ink.ACCENT,
+                    say("took over: broker %s usually leads", usual),
+                    say("took over"));
         }
     }
 
@@ -130,7 +150,12 @@ record TopicWords(CardWords words) {
         int node = partition.isOffline() ? partition.preferredLeader() : partition.leader();
         Subject replica = new Subject.OfReplica(id.topic(), id.partition(), node);
         SignMeaning meaning = SignMeaning.of(sign, ink, replica);
-        words.atRow(node, id, new Pill(sign.word() + "-" + id, meaning, true, forms));
+        Pill pill = new Pill(sign.word() + "-" + id, meaning, true, forms);
+        if (sign == Sign.SHARE || sign == Sign.TOOK_OVER) {
+            words.inRow(node, id, pill);
+        } else {
+            words.atRow(node, id, pill);
+        }
     }
 
     private void noReplica(NodeView broker, Subject subject) {

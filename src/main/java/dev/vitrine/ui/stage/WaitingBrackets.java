@@ -111,7 +111,11 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
                     Tint on = lines.track().on();
                     lines.drawing()
                             .label(place.x(), place.centreY() + 1, text, TextStyle.STRONG, ink, on);
-                    bracket(span, ink);
+                    if (place.y() > line.y() && cells.stream().anyMatch(this::isRepeated)) {
+                        bracketAround(place, span, ink);
+                    } else {
+                        bracket(span, ink);
+                    }
                     Reader reader = readings.reader();
                     lines.drawing()
                             .sign(
@@ -139,6 +143,31 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
             places.add(SignLines.in(spare, middle.x(), width));
         }
         return places;
+    }
+
+    /// Its mark, such as "×2", has the whole height of the line.
+    private boolean isRepeated(Cell cell) {
+        return readings.of(cell).size() > 1;
+    }
+
+    /// Draws the two halves of a bracket in the line of its text.
+    private void bracketAround(Box text, Box span, Ink ink) {
+        if (span.x() < text.x() - HOOK) {
+            double y = Math.rint(text.centreY()) + 1;
+            half(span.x(), text.x() - HOOK, y, ink);
+            half(span.right(), text.right() + HOOK, y, ink);
+        }
+    }
+
+    private void half(double hook, double end, double y, Ink ink) {
+        lines.drawing()
+                .add(
+                        new Shape.Path(
+                                List.of(hook, hook, end),
+                                List.of(y - HOOK, y, y),
+                                WIDTH,
+                                Tint.of(ink),
+                                Shape.Dash.SOLID));
     }
 
     private void bracket(Box span, Ink ink) {

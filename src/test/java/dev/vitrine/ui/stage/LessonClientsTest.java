@@ -79,7 +79,7 @@ class LessonClientsTest {
                 .endsWith("Dora", "1 pizza");
         assertThat(texts(draw("lesson-waiting"), "client-kitchen"))
                 .contains("has read 10 of 10")
-                .endsWith("1 pizza", "read twice");
+                .endsWith("1 pizza", "read again");
     }
 
     /// On a low stage the number stands beside the name, where a long text has no room.

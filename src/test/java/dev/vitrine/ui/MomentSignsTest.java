@@ -1,0 +1,69 @@
+package dev.vitrine.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// The places of signs in the recordings of [KeyMomentsTest], in a narrower window.
+final class MomentSignsTest {
+    private static final Path RUNS = Path.of("src/test/resources/lessons");
+
+    private static Drawing draw(String id) throws IOException {
+        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
+        Lesson lesson = library.open(library.find(id).orElseThrow());
+        LessonMoment moment = LessonMoment.read(RUNS.resolve(id + ".moment.json"));
+        try (Recording run = RecordingFile.open(RUNS.resolve(id + RecordingFile.SUFFIX))) {
+            Snapshot snapshot = run.at(run.size());
+            RecordedAccess access = new RecordedAccess(moment, run.ledgerAt(Long.MAX_VALUE));
+            return Fx.on(() -> {
+                LessonScreen screen = new LessonScreen(1_280, 800);
+                screen.show(lesson, moment, snapshot, access);
+                Drawing drawing = screen.stage().drawing();
+                screen.window().close();
+                return drawing;
+            });
+        }
+    }
+
+    private static List<Box> boxes(Drawing drawing, String partOfId) {
+        return drawing.elements().stream()
+                .filter(each -> each.id().contains(partOfId))
+                .map(DrawnElement::bounds)
+                .toList();
+    }
+
+    @Test
+    void shareOfAFullPartitionStaysInItsRow() throws IOException {
+        assertThat(boxes(draw("hot-key"), "share-orders").stream().map(Box::y).toList())
+                .hasSize(3)
+                .isSorted();
+    }
+
+    @Test
+    void bracketKeepsAwayFromTheMarksOfRepeatedReads() throws IOException {
+        Drawing drawing = draw("read-again");
+        List<Box> paths =
+                drawing.shapes().stream()
+                        .filter(Shape.Path.class::isInstance)
+                        .map(Shape::bounds)
+                        .toList();
+
+        assertThat(boxes(drawing, "twice-billing"))
+                .hasSize(6)
+                .noneMatch(mark -> paths.stream().anyMatch(mark::overlaps));
+    }
+}
