@@ -482,7 +482,7 @@
           </execution>
           <execution>
             <id>formatter</id>
-            <phase>${format.phase}</phase>
+            <phase>generate-sources</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${formatter.directory}</outputDirectory>
@@ -692,21 +692,34 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The compiler leaves a core idle. The next execution waits for this one. -->
+            <id>format-early</id>
+            <phase>generate-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${lint.early.skip}</skip>
+              <async>true</async>
+              <outputFile>${formatter.directory}/early.txt</outputFile>
+              <executable>java</executable>
+              <arguments>
+                <argument>@src/build/lint.options</argument>
+                <argument>-Djava.util.concurrent.ForkJoinPool.common.parallelism=0</argument>
+                <argument>--class-path=${formatter.directory}/*</argument>
+                <argument>src/build/Format.java</argument>
+                <argument>${format.action}</argument>
+                <argument>${project.build.directory}/formatted</argument>
+                <argument>${format.only}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>format</id>
             <phase>${format.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>java</executable>
               <arguments>
-                <argument>-XX:+UseParallelGC</argument>
-                <argument>-Xms768m</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
+                <argument>@src/build/lint.options</argument>
                 <argument>--class-path=${formatter.directory}/*</argument>
                 <argument>src/build/Format.java</argument>
                 <argument>${format.action}</argument>
@@ -948,6 +961,7 @@
            mvn -Pmutation -Dmutation.classes='dev.vitrine.log.*' -->
       <id>mutation</id>
       <properties>
+        <lint.early.skip>true</lint.early.skip>
         <mutation.classes>dev.vitrine.replica.*</mutation.classes>
         <mutation.tests>${mutation.classes}</mutation.tests>
       </properties>
@@ -1003,6 +1017,7 @@
       <!-- mvn -Pbench: how fast the window draws; other benchmarks by name, src/docs/HACKING.md. -->
       <id>bench</id>
       <properties>
+        <lint.early.skip>true</lint.early.skip>
         <bench>dev.vitrine.ui.FrameBench</bench>
         <situations>idle,everyday,seek,dense,sides</situations>
       </properties>
@@ -1042,6 +1057,7 @@
     <profile>
       <id>format</id>
       <properties>
+        <lint.early.skip>true</lint.early.skip>
         <format.action>apply</format.action>
         <format.phase>generate-sources</format.phase>
         <format.verdict.phase>process-sources</format.verdict.phase>

@@ -6,8 +6,11 @@ import com.google.googlejavaformat.java.JavaFormatterOptions;
 import com.google.googlejavaformat.java.StringWrapper;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +22,8 @@ import java.util.stream.Stream;
 ///
 /// `check STAMP` exits 1 and names the files that are not as the formatter would have them; `apply
 /// STAMP PATH...` rewrites those under the paths. STAMP is a file whose time says since when
-/// everything is known to be formatted; older files are not read again.
+/// everything is known to be formatted; older files are not read again. A second run with the same
+/// STAMP waits for the first.
 final class Format {
     private static final Path SOURCES = Path.of("src");
 
@@ -31,11 +35,20 @@ final class Format {
     private Format() {}
 
     public static void main(String[] args) throws IOException {
-        boolean apply = args[0].equals("apply");
         Path stamp = Path.of(args[1]);
+        try (FileChannel file =
+                        FileChannel.open(
+                                Path.of(stamp + ".lock"),
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.WRITE);
+                FileLock _ = file.lock()) {
+            format(args[0].equals("apply"), stamp, args[2]);
+        }
+    }
+
+    private static void format(boolean apply, Path stamp, String only) throws IOException {
         Files.deleteIfExists(complaint(stamp));
         Instant started = Instant.now();
-        String only = args[2];
         boolean isAll = only.equals(SOURCES.toString());
         List<Path> changed =
                 filesChangedSince(stamp).stream()
