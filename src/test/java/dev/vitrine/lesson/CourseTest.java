@@ -31,6 +31,8 @@ final class CourseTest {
     private static final LessonLibrary SHIPPED =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
 
+    private static final List<Lesson> LESSONS = lessons(SHIPPED);
+
     private static List<Lesson> lessons(LessonLibrary library) {
         return library.course().lessons().stream()
                 .map(id -> library.open(library.find(id).orElseThrow()))
@@ -64,7 +66,7 @@ final class CourseTest {
     @Test
     void eachLessonIsShortAndGivesTheStudentATurn() {
         List<String> wrong = new ArrayList<>();
-        for (Lesson lesson : lessons(SHIPPED)) {
+        for (Lesson lesson : LESSONS) {
             if (lesson.minutes() < MINUTES_MIN || lesson.minutes() > MINUTES_MAX) {
                 wrong.add(lesson.id() + " takes " + lesson.minutes() + " minutes");
             }
@@ -115,7 +117,7 @@ final class CourseTest {
 
     @Test
     void nothingToTryEndsInAQuestion() {
-        List<Lesson> all = new ArrayList<>(lessons(SHIPPED));
+        List<Lesson> all = new ArrayList<>(LESSONS);
         all.add(SHIPPED.open(Path.of("scenarios/template.json")));
 
         assertThat(all.stream().flatMap(lesson -> steps(lesson).stream()).map(Step::variation))
@@ -125,7 +127,7 @@ final class CourseTest {
     /// [LessonsTest] presses the controls, and waits for what they promise.
     @Test
     void eachThingToTryHasControlsThatPromiseItsResult() {
-        for (Lesson lesson : lessons(SHIPPED)) {
+        for (Lesson lesson : LESSONS) {
             for (Step step : steps(lesson)) {
                 if (!step.variation().isEmpty()) {
                     List<Control> controls = step.guidance().trial().controls();
@@ -142,7 +144,7 @@ final class CourseTest {
     @Test
     void noStepNeedsTwoClicksForOneUnchangedSentence() {
         List<String> unchanged = new ArrayList<>();
-        for (Lesson lesson : lessons(SHIPPED)) {
+        for (Lesson lesson : LESSONS) {
             for (Step step : lesson.isChallenge() ? List.<Step>of() : steps(lesson)) {
                 boolean needsTwo =
                         !step.actions().isEmpty()
@@ -161,7 +163,7 @@ final class CourseTest {
     @Test
     void eachTermIsIntroducedOnce() {
         Set<Term> known = EnumSet.noneOf(Term.class);
-        for (Lesson lesson : lessons(SHIPPED)) {
+        for (Lesson lesson : LESSONS) {
             for (Term term : lesson.introduces()) {
                 assertThat(known.add(term))
                         .as("%s introduces \"%s\" for the first time", lesson.id(), term.word())
@@ -176,7 +178,7 @@ final class CourseTest {
     void noStepUsesATermBeforeItIsIntroduced() {
         Set<Term> unknown = EnumSet.allOf(Term.class);
         List<String> early = new ArrayList<>();
-        for (Lesson lesson : lessons(SHIPPED)) {
+        for (Lesson lesson : LESSONS) {
             for (Step step : steps(lesson)) {
                 step.guidance().introduces().forEach(unknown::remove);
                 String text = String.join("\n", texts(step));
@@ -201,7 +203,7 @@ final class CourseTest {
 
     @Test
     void whoAnswersWrongIsSentToALessonOfTheCourse() {
-        List<Lesson> lessons = lessons(SHIPPED);
+        List<Lesson> lessons = LESSONS;
         List<String> ids = lessons.stream().map(Lesson::id).toList();
 
         assertThat(
