@@ -74,6 +74,13 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
         return name + " " + setting;
     }
 
+    /// Whether its value decides which partition gets a record.
+    public boolean decidesPartitions() {
+        return setting.equals(KEYS)
+                || setting.equals(PARTITIONS)
+                || setting.startsWith("partitioner.");
+    }
+
     /// The names of all settings that an owner has, and that can change while it exists.
     public static SortedSet<String> settingsOf(Owner owner) {
         return switch (owner) {

@@ -113,6 +113,11 @@ public sealed interface Expression {
         return calls().anyMatch(call -> call.function().needsAudit());
     }
 
+    /// Whether it asks about the topic, client or group with this name.
+    default boolean names(String name) {
+        return calls().anyMatch(call -> call.arguments().contains(new Argument.OfName(name)));
+    }
+
     private Stream<Call> calls() {
         return switch (this) {
             case Constant _, Named _ -> Stream.empty();

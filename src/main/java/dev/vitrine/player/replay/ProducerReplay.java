@@ -48,10 +48,7 @@ final class ProducerReplay {
     /// A replay in which a setting may have other values. If it decides where records go, the
     /// producers choose their partitions again.
     static Lesson withOtherValues(ChangeableSetting varied, Lesson replay) {
-        String name = varied.setting();
-        if (!name.equals(ChangeableSetting.KEYS)
-                && !name.equals(ChangeableSetting.PARTITIONS)
-                && !name.startsWith("partitioner.")) {
+        if (!varied.decidesPartitions()) {
             return replay;
         }
         return replay.withChapters(

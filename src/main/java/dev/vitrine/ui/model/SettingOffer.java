@@ -46,8 +46,7 @@ public record SettingOffer(Lesson lesson, int valuesMax) {
 
     private boolean isMeasured(Holder holder) {
         return lesson.measures().stream()
-                .flatMap(each -> Stream.of(each.value().toString().split("[(),\\s]+")))
-                .anyMatch(holder.name()::equals);
+                .anyMatch(each -> each.value().expression().names(holder.name()));
     }
 
     /// `Producer shop`
