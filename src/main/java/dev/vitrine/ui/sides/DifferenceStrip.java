@@ -161,6 +161,7 @@ record DifferenceStrip(DrawingBuilder drawing, Box area) {
             case Action.Send send -> say("%s sends %s", send.producer(), send.records());
             case Action.StartProducer(var plan) -> say("%s starts", plan.name());
             case Action.StartConsumer(var plan) -> say("%s starts", plan.name());
+            case Action.StopClient(String client) -> say("%s stops", client);
             case Action.CrashClient(String client) -> say("%s crashes", client);
             case Action.Break(var template) ->
                     switch (template.fault()) {
