@@ -5,6 +5,7 @@ import dev.vitrine.ui.theme.Tint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// A shape to paint. A drawing is a list of shapes; later ones cover earlier ones.
@@ -53,9 +54,11 @@ public sealed interface Shape {
     ///
     /// @param on what it stands on, for its contrast
     record Label(Box box, String text, TextStyle style, Tint tint, Tint on) implements Shape {
-        /// The same line somewhere else.
+        /// The same line somewhere else. Its box keeps the size of its letters.
         public Label at(Box other) {
-            return new Label(other, text, style, tint, on);
+            double top = other.y() + (other.height() - box.height()) / 2;
+            return new Label(
+                    new Box(other.x(), top, box.width(), box.height()), text, style, tint, on);
         }
 
         @Override
@@ -127,10 +130,13 @@ public sealed interface Shape {
             implements Shape {
         @Override
         public Box bounds() {
-            double left = xs.stream().mapToDouble(Double::doubleValue).min().orElse(0);
-            double right = xs.stream().mapToDouble(Double::doubleValue).max().orElse(0);
-            double top = ys.stream().mapToDouble(Double::doubleValue).min().orElse(0);
-            double bottom = ys.stream().mapToDouble(Double::doubleValue).max().orElse(0);
+            if (xs.isEmpty()) {
+                return new Box(0, 0, 0, 0);
+            }
+            double left = Collections.min(xs);
+            double right = Collections.max(xs);
+            double top = Collections.min(ys);
+            double bottom = Collections.max(ys);
             return Box.around(left, top, right, bottom, width + 1);
         }
     }

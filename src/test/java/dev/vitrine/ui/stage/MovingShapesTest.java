@@ -46,6 +46,23 @@ final class MovingShapesTest {
         assertThat(moving).extracting(Shape.Label::text).containsExactly("Fay", "Ben");
     }
 
+    /// Only the box is painted again, so letters outside it would stay on the screen.
+    @Test
+    void textThatGrowsHasItsWholeBoxOnTheWay() {
+        Drawing large = text(TextStyle.TITLE);
+
+        Shape.Label moving =
+                MovingShapes.between(text(TextStyle.SMALL), large, HALFWAY).labels().getFirst();
+
+        assertThat(moving.box().width()).isEqualTo(large.labels().getFirst().box().width());
+    }
+
+    private static Drawing text(TextStyle style) {
+        DrawingBuilder drawing = new DrawingBuilder((text, _) -> style.size() * text.length());
+        drawing.label(10, 20, "2 pizzas", style, Ink.MUTED, Tint.of(Ink.CARD));
+        return drawing.drawing(400, 200);
+    }
+
     private static Drawing pill(double x, String text) {
         DrawingBuilder drawing = builder();
         drawing.pill(x, 50, text, Ink.GOOD_TEXT, true);
