@@ -614,6 +614,7 @@
               <executable>java</executable>
               <arguments>
                 <argument>@src/main/dist/vitrine.options</argument>
+                <argument>@src/main/dist/light.options</argument>
                 <argument>-Dvitrine.home=${project.basedir}</argument>
                 <argument>--module-path=${window.directory}${path.separator}${window.libraries}</argument>
                 <argument>--module</argument>
@@ -635,19 +636,6 @@
                 <argument>-C</argument>
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>.</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- After the assembly: what the JVM needs to start fast, in lib/vitrine.aot. -->
-            <id>aot-cache</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>java</executable>
-              <arguments>
-                <argument>src/build/AotCache.java</argument>
-                <argument>${project.build.directory}/vitrine</argument>
               </arguments>
             </configuration>
           </execution>

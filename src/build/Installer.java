@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /// java src/build/Installer.java target/vitrine 0.1.0
 /// ```
 class Installer {
+    private static final List<String> OPTION_FILES = List.of("vitrine.options", "light.options");
+
     private static final String DESCRIPTION = "Shows what happens inside a Kafka cluster";
 
     /// Windows replaces an installed version by one with the same identifier.
@@ -88,7 +90,9 @@ class Installer {
         Path lib = Files.createDirectory(app.resolve("lib"));
         copy(packaged.resolve("lib/kafka-tools"), lib.resolve("kafka-tools"));
         copy(packaged.resolve("LICENSE"), app.resolve("LICENSE"));
-        copy(dist.resolve("vitrine.options"), app.resolve("vitrine.options"));
+        for (String file : OPTION_FILES) {
+            copy(dist.resolve(file), app.resolve(file));
+        }
         AppIcon icon = new AppIcon(dist.resolve("vitrine.png"));
         switch (os) {
             case LINUX -> icon.writePng(icon());
@@ -106,15 +110,25 @@ class Installer {
         List<String> command = new ArrayList<>();
         command.add(java.resolve("bin/java").toString());
         command.addAll(options());
+        Path cache = work.resolve("vitrine.aot");
         command.addAll(
-                List.of("-Dvitrine.home=" + app, "--module", "dev.vitrine/dev.vitrine.Main"));
-        new AotCache(command, app.resolve("vitrine.aot"), work).make();
+                List.of(
+                        "-Dvitrine.home=" + app,
+                        "--module",
+                        "dev.vitrine/dev.vitrine.cli.StartCache",
+                        cache.toString()));
+        // Without the cache Vitrine only starts later, so a failure is only printed.
+        if (new ProcessBuilder(command).inheritIO().start().waitFor() == 0) {
+            Files.move(cache, app.resolve("vitrine.aot"));
+        }
     }
 
     private List<String> options() throws IOException {
-        return Files.readAllLines(dist.resolve("vitrine.options")).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .toList();
+        List<String> lines = new ArrayList<>();
+        for (String file : OPTION_FILES) {
+            lines.addAll(Files.readAllLines(dist.resolve(file)));
+        }
+        return lines.stream().filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
     }
 
     private void makeImage(Path java, Path app) throws IOException {

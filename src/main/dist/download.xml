@@ -10,7 +10,7 @@
       <outputDirectory>.</outputDirectory>
       <excludes>
         <exclude>bin/vitrine</exclude>
-        <!-- Fits only the Java that made it. -->
+        <!-- An older build may have left it. -->
         <exclude>lib/vitrine.aot</exclude>
         <exclude>lib/javafx-graphics-*.jar</exclude>
         <!-- Empty: these only name the jars of the systems. -->

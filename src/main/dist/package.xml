@@ -22,7 +22,7 @@
     <fileSet>
       <directory>src/main/dist</directory>
       <outputDirectory>lib</outputDirectory>
-      <includes><include>vitrine.options</include></includes>
+      <includes><include>*.options</include></includes>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/kafka-tools</directory>

@@ -35,11 +35,27 @@ rem The download for all systems has a folder with JavaFX for each of them.
 set "modules=%vitrine_home%\lib"
 if exist "%modules%\javafx\win" set "modules=%modules%;%modules%\javafx\win"
 
-rem What the JVM learnt when Vitrine was packaged; another JVM than that one passes over it in silence.
-set "aot="
-if exist "%vitrine_home%\lib\vitrine.aot" set aot="-XX:AOTCache=%vitrine_home%\lib\vitrine.aot" "-Xlog:aot*=off"
+rem Commands that compute for long need the JVM's defaults. So does a user who chooses a collector.
+set light="@%vitrine_home%\lib\light.options"
+for %%c in (serve simulate kafka) do if "%~1"=="%%c" set "light="
+set chosen=-%VITRINE_OPTS% %JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS% %_JAVA_OPTIONS%
+set "chosen=%chosen:"=%"
+if not "%chosen:GC=%"=="%chosen%" set "light="
 
-"%java_found%\bin\java.exe" "@%vitrine_home%\lib\vitrine.options" %aot% %VITRINE_OPTS% "-Dvitrine.home=%vitrine_home%" --module-path "%modules%" --module dev.vitrine %*
+rem The AOT cache makes the start faster. The first window makes one for this build, folder and Java.
+set "aot="
+if not defined LocalAppData goto run
+for %%j in ("%vitrine_home%\lib\vitrine.jar") do set "key=%%~zj-%%~tj-%vitrine_home%"
+for %%j in ("%java_found%\lib\modules") do set "key=%%~zj-%key%"
+set "key=%key:\=-%"
+set "key=%key:/=%"
+set "key=%key::=%"
+for %%j in ("%LocalAppData%") do set "cache=%%~fsj\vitrine-cache\%key:~0,150%.aot"
+set aot="-Dvitrine.cache.missing=%cache%"
+if exist "%cache%" set aot="-XX:AOTCache=%cache%" "-Xlog:aot*=off"
+
+:run
+"%java_found%\bin\java.exe" "@%vitrine_home%\lib\vitrine.options" %light% %aot% %VITRINE_OPTS% "-Dvitrine.home=%vitrine_home%" --module-path "%modules%" --module dev.vitrine %*
 set "exit_code=%errorlevel%"
 if not "%exit_code%"=="0" if "%~1"=="" pause
 exit /b %exit_code%

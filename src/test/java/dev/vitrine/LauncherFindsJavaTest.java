@@ -26,7 +26,7 @@ import java.util.TreeMap;
 @DisabledOnOs(OS.WINDOWS)
 class LauncherFindsJavaTest {
     private static final List<String> TOOLS =
-            List.of("dirname", "readlink", "sed", "uname", "locale", "env");
+            List.of("dirname", "readlink", "sed", "uname", "locale", "env", "cksum", "date");
 
     @TempDir Path root;
     private Path vitrine;
@@ -157,6 +157,42 @@ class LauncherFindsJavaTest {
                         "--module",
                         "dev.vitrine",
                         "my lesson.json");
+    }
+
+    @Test
+    void eachBuildAndJavaHasItsOwnCache() throws IOException {
+        onPath(java("java", 25));
+        Path jar = Files.writeString(root.resolve("vitrine/lib/vitrine.jar"), "one build");
+        Path cache = script(missingCache(), "");
+        assertThat(cache).hasParentRaw(root.resolve("home/.cache/vitrine"));
+        assertThat(start())
+                .contains("-XX:AOTCache=" + cache)
+                .noneMatch(word -> word.contains("missing"));
+
+        Files.writeString(jar, "another build");
+        Path ofBuild = missingCache();
+        java("java", 26);
+        assertThat(List.of(cache, ofBuild, missingCache())).doesNotHaveDuplicates();
+    }
+
+    private Path missingCache() throws IOException {
+        String option = "-Dvitrine.cache.missing=";
+        return start().stream()
+                .filter(word -> word.startsWith(option))
+                .map(word -> Path.of(word.substring(option.length())))
+                .findAny()
+                .orElseThrow();
+    }
+
+    @Test
+    void theWindowGetsALightJvmUnlessTheUserChoosesACollector() throws IOException {
+        onPath(java("java", 25));
+        String light = "@" + root.resolve("vitrine/lib/light.options");
+        assertThat(start()).contains(light);
+        assertThat(start("serve")).doesNotContain(light);
+
+        environment.put("VITRINE_OPTS", "-Xmx1g -XX:+UseZGC");
+        assertThat(start()).doesNotContain(light);
     }
 
     @Test

@@ -120,6 +120,7 @@ public final class VitrineCommand implements Callable<Integer> {
     /// @return one of the [ExitCodes]
     public static int runOnConsole(String[] args) {
         JarUrls.install();
+        StartCache.makeWithWindow();
         if (OperatingSystem.current() == OperatingSystem.WINDOWS) {
             WindowsConsole.useUtf8();
         }
@@ -140,6 +141,15 @@ public final class VitrineCommand implements Callable<Integer> {
         if (Kafka.namesTool(args)) {
             return Kafka.runTool(err, args);
         }
+        // The AOT cache cannot hold picocli's classes, and the usual start has nothing to parse.
+        if (args.length == 0 && Display.missing().isEmpty()) {
+            try {
+                WindowLauncher.open();
+                return 0;
+            } catch (RuntimeException e) {
+                return report(e, err);
+            }
+        }
         return new CommandLine(new VitrineCommand())
                 .setOut(out)
                 .setErr(err)
@@ -152,16 +162,19 @@ public final class VitrineCommand implements Callable<Integer> {
                     err.println(sentence(error.getMessage()));
                     return ExitCodes.REJECTED;
                 })
-                .setExecutionExceptionHandler((failure, ignored, result) -> {
-                    if (isUserError(failure)) {
-                        err.println(sentence(failure.getMessage()));
-                        return ExitCodes.REJECTED;
-                    }
-                    err.println("Vitrine failed because of a bug:");
-                    failure.printStackTrace(err);
-                    return ExitCodes.BUG;
-                })
+                .setExecutionExceptionHandler((failure, ignored, result) -> report(failure, err))
                 .execute(args);
+    }
+
+    /// @return the exit code
+    private static int report(Exception failure, PrintWriter err) {
+        if (isUserError(failure)) {
+            err.println(sentence(failure.getMessage()));
+            return ExitCodes.REJECTED;
+        }
+        err.println("Vitrine failed because of a bug:");
+        failure.printStackTrace(err);
+        return ExitCodes.BUG;
     }
 
     /// A subcommand would ignore a file or an option that stands before its name.

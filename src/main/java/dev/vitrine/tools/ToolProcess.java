@@ -5,31 +5,20 @@ import dev.vitrine.text.Message;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.Reader;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /// A tool in a process of its own, on this Java. It ends at the latest with Vitrine. No method
 /// waits for the tool, and any thread may call.
 public final class ToolProcess implements AutoCloseable {
-    /// The options of this JVM that the tool needs too: those for the libraries, and the cache.
-    private static final Pattern INHERITED =
-            Pattern.compile(
-                    "(--enable-native-access|--sun-misc-unsafe-memory-access|--add-modules"
-                            + "|-XX:AOTCache|-Xlog:aot\\*|-Djava\\.io\\.tmpdir)=.*");
-
     private static final List<String> OPTIONS =
             List.of(
                     "-Xmx512m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
                     "-Dstdin.encoding=UTF-8",
                     "-Dstdout.encoding=UTF-8",
                     "-Dstderr.encoding=UTF-8");
@@ -55,7 +44,10 @@ public final class ToolProcess implements AutoCloseable {
     public static ToolProcess start(ToolCommand command, boolean warns) {
         Path folder = ToolJars.folder();
         try {
-            Process process = new ProcessBuilder(java()).redirectErrorStream(true).start();
+            Process process =
+                    new ProcessBuilder(OwnJava.command(OPTIONS, ToolMain.class))
+                            .redirectErrorStream(true)
+                            .start();
             ToolProcess started = new ToolProcess(process, folder, command, warns);
             started.writer.start();
             Thread.ofPlatform().name("tool-output").daemon().start(started::read);
@@ -64,28 +56,6 @@ public final class ToolProcess implements AutoCloseable {
             throw new ToolException(
                     Message.of("%s cannot start: %s.", command.tool().script(), e.getMessage()));
         }
-    }
-
-    private static List<String> java() {
-        List<String> words = new ArrayList<>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(OPTIONS);
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(INHERITED.asMatchPredicate())
-                .forEach(words::add);
-        Module module = ToolMain.class.getModule();
-        if (!module.isNamed()) {
-            words.addAll(List.of("--class-path", System.getProperty("java.class.path")));
-            words.add(ToolMain.class.getName());
-            return words;
-        }
-        // An installed Vitrine has none: its Java contains all modules.
-        String modulePath = System.getProperty("jdk.module.path");
-        if (modulePath != null) {
-            words.addAll(List.of("--module-path", modulePath));
-        }
-        words.addAll(List.of("--module", module.getName() + "/" + ToolMain.class.getName()));
-        return words;
     }
 
     private void write(Path folder, ToolCommand command, boolean warns) {

@@ -16,7 +16,18 @@ public final class WindowLauncher {
 
     private static volatile @Nullable LessonLibrary course;
 
+    private static volatile Runnable onShown = () -> {};
+
     private WindowLauncher() {}
+
+    /// @param action runs on the JavaFX thread when the window has opened
+    public static void setOnShown(Runnable action) {
+        onShown = action;
+    }
+
+    static void shown() {
+        onShown.run();
+    }
 
     /// Opens the window with the first screen, or with all panels if the user left it so. The
     /// brokers use the ports 19092 to 19094, or other free ones.

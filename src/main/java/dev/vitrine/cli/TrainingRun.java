@@ -1,0 +1,75 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.live.JarUrls;
+import dev.vitrine.live.TemporaryFolders;
+import dev.vitrine.tools.OwnJava;
+import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.course.StartOptions;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// Shows the first screen without a display, so that the JVM learns which classes a start needs
+/// (JEP 483). It has settings and ports of its own, and `vitrine kafka` does not find its cluster.
+final class TrainingRun {
+    /// How long the first screen runs: its cluster starts, and orders move.
+    private static final long FIRST_SCREEN_S = 15;
+
+    private static final long STEP_MINUTES_MAX = 5;
+
+    private TrainingRun() {}
+
+    static void main() {
+        JarUrls.install();
+        // Every start checks the display. Here only its classes matter.
+        var _ = Display.missing();
+        System.setProperty("glass.platform", "Headless");
+        System.setProperty("prism.order", "sw");
+        System.setProperty("javafx.animation.pulse", "4");
+        WindowLauncher.setOnShown(() ->
+                CompletableFuture.delayedExecutor(FIRST_SCREEN_S, TimeUnit.SECONDS)
+                        .execute(() -> System.exit(0)));
+        StartOptions welcome = StartOptions.ofWelcome();
+        WindowLauncher.launch(welcome.with(welcome.cluster().withPort(0)));
+    }
+
+    /// Runs it in another JVM, and lets a third one write the AOT cache.
+    ///
+    /// @param log gets the output of the last JVM
+    static void writeCache(Path cache, Path log) throws IOException, InterruptedException {
+        Path folder = TemporaryFolders.untilExit();
+        run(folder, log, "-XX:AOTMode=record");
+        // Only this collector can write objects to the cache. The others can read them.
+        run(
+                folder,
+                log,
+                "-XX:AOTMode=create",
+                "-XX:AOTCache=" + cache,
+                "-XX:-UseSerialGC",
+                "-XX:+UseG1GC");
+    }
+
+    private static void run(Path folder, Path log, String... mode)
+            throws IOException, InterruptedException {
+        List<String> options = new ArrayList<>(List.of(mode));
+        options.add("-XX:AOTConfiguration=" + folder.resolve("classes"));
+        options.add("-Duser.home=" + folder);
+        options.add("-Djava.io.tmpdir=" + folder);
+        ProcessBuilder builder = new ProcessBuilder(OwnJava.command(options, TrainingRun.class));
+        // They would lead to the user's settings.
+        builder.environment().remove("XDG_CONFIG_HOME");
+        builder.environment().remove("APPDATA");
+        Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            if (!process.waitFor(STEP_MINUTES_MAX, TimeUnit.MINUTES) || process.exitValue() != 0) {
+                throw new IOException("no AOT cache was made; " + log + " says why");
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
