@@ -53,6 +53,7 @@ import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.run.TimeTravel;
 import dev.vitrine.ui.view.logs.StageRecords;
 
+import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
@@ -430,6 +431,12 @@ public final class VitrineWindow implements AutoCloseable {
     void show(Stage on) {
         new WindowStage(scene, preferences, lesson.lectureProperty()).show(on);
         view.stage().requestFocus();
+        on.iconifiedProperty().subscribe(view.pace()::setHidden);
+        // Only the software renderer lacks 3D. With it each frame costs a copy of the whole window,
+        // and the records of a lesson travel slowly enough for fewer frames.
+        if (!Platform.isSupported(ConditionalFeature.SCENE3D)) {
+            layout.shownProperty().subscribe(view.pace()::setSaving);
+        }
         view.start();
     }
 

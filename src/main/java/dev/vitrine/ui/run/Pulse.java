@@ -41,6 +41,7 @@ final class Pulse extends AnimationTimer {
     private final LongConsumer frame;
     private final TimeTravel travel;
     private final Runnable ticked;
+    private final FramePace pace;
     private Consumer<Refusal> onRefusal = _ -> {};
     private Projector projector = new Projector();
     private @Nullable Subscription subscription;
@@ -57,7 +58,9 @@ final class Pulse extends AnimationTimer {
     private boolean wasPast;
 
     private long newsAtMs = Long.MIN_VALUE / 2;
+    private long shownAtMs;
     private long shownAtNanos;
+    private long handledAtNanos;
 
     /// The events since the last frame.
     private final List<Event> news = new ArrayList<>();
@@ -69,11 +72,17 @@ final class Pulse extends AnimationTimer {
     /// @param frame receives each frame's time in ms first
     /// @param travel knows whether the past is shown, and records the events
     /// @param ticked called regularly while the past is shown, because the current run continues
-    Pulse(ObjLongConsumer<Snapshot> show, LongConsumer frame, TimeTravel travel, Runnable ticked) {
+    Pulse(
+            ObjLongConsumer<Snapshot> show,
+            LongConsumer frame,
+            TimeTravel travel,
+            Runnable ticked,
+            FramePace pace) {
         this.show = show;
         this.frame = frame;
         this.travel = travel;
         this.ticked = ticked;
+        this.pace = pace;
     }
 
     /// Starts over with the events of another hub.
@@ -108,6 +117,10 @@ final class Pulse extends AnimationTimer {
 
     @Override
     public void handle(long nowNanos) {
+        if (!pace.isDue(handledAtNanos, nowNanos)) {
+            return;
+        }
+        handledAtNanos = nowNanos;
         frame.accept(nowNanos / NANOS_PER_MS);
         Subscription from = subscription;
         if (from == null) {
@@ -122,7 +135,7 @@ final class Pulse extends AnimationTimer {
         if (hasEvents) {
             newsAtMs = nowMs;
         }
-        boolean moving = nowMs - newsAtMs < SETTLE_MS;
+        boolean moving = nowMs != shownAtMs && nowMs - newsAtMs < SETTLE_MS;
         long waited = nowNanos - shownAtNanos;
         if (travel.isPast()) {
             showPast(waited, nowNanos);
@@ -137,6 +150,7 @@ final class Pulse extends AnimationTimer {
             hasEvents = false;
             hasInterNodeEvents = false;
             wasPast = false;
+            shownAtMs = nowMs;
             shownAtNanos = nowNanos;
             show.accept(snapshot, Math.max(nowMs, snapshot.atMs()));
         }

@@ -70,6 +70,7 @@ public final class RunView implements AutoCloseable {
     private final DrawingView stage = new DrawingView(layout);
     private final TimeTravel travel;
     private final Pulse pulse;
+    private final FramePace pace;
     private final Commands commands;
     private final StageRecords records;
     private @Nullable Listener listener;
@@ -87,8 +88,13 @@ public final class RunView implements AutoCloseable {
 
     /// @param commands reads logs and computes past moments in the background
     public RunView(Commands commands) {
+        this(commands, new FramePace());
+    }
+
+    private RunView(Commands commands, FramePace pace) {
+        this.pace = pace;
         travel = new TimeTravel(commands, this::changeRun);
-        pulse = new Pulse(this::show, this::frame, travel, this::tick);
+        pulse = new Pulse(this::show, this::frame, travel, this::tick, pace);
         this.commands = commands;
         records = new StageRecords(new ShownLogs(travel::data, commands::ask), System::nanoTime);
         layout.setContents(records);
@@ -158,6 +164,10 @@ public final class RunView implements AutoCloseable {
         return model;
     }
 
+    public FramePace pace() {
+        return pace;
+    }
+
     public TimeTravel travel() {
         return travel;
     }
@@ -189,7 +199,7 @@ public final class RunView implements AutoCloseable {
     /// Also follows a second cluster with the same time, until another run is shown. Call it after
     /// [#attach].
     public void attachRight(EventHub hub) {
-        RunView second = right == null ? new RunView(commands) : right;
+        RunView second = right == null ? new RunView(commands, pace) : right;
         right = second;
         hasRight = true;
         second.attach(hub, null);

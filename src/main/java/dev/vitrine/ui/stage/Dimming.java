@@ -101,7 +101,7 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
         List<Shape> above = new ArrayList<>();
         for (Drawing layer : layers) {
             for (Shape shape : layer.shapes()) {
-                (isBright(shape) ? above : shapes).add(shape);
+                (!bright.isEmpty() && isBright(shape) ? above : shapes).add(shape);
             }
         }
         if (bright.isEmpty()) {

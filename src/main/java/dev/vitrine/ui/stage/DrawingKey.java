@@ -26,8 +26,10 @@ import java.util.Locale;
 /// time has passed, the drawing can be reused.
 ///
 /// @param parts of the snapshot; unchanged parts are the same objects, so comparing is cheap
+/// @param requests of the snapshot; they change more often than its other parts
 record DrawingKey(
         List<Object> parts,
+        List<Message> requests,
         double width,
         double height,
         double travelMs,
@@ -59,11 +61,11 @@ record DrawingKey(
                         now.clientMetadata(),
                         now.groups(),
                         now.transactions(),
-                        now.messages(),
                         now.traffic(),
                         now.diagnostics().obstacles(),
                         now.diagnostics().topicCreation(),
-                        now.sampled()));
+                        now.sampled()),
+                now.messages());
     }
 
     /// What a matrix shows: nodes, clients, groups and the state of the replicas.
@@ -90,13 +92,17 @@ record DrawingKey(
             parts.add(group.state());
             parts.add(group.members());
         }
-        return of(input, chosen, parts);
+        return of(input, chosen, parts, List.of());
     }
 
     private static DrawingKey of(
-            DrawingInput input, @Nullable ZoomLevel chosen, List<Object> parts) {
+            DrawingInput input,
+            @Nullable ZoomLevel chosen,
+            List<Object> parts,
+            List<Message> requests) {
         return new DrawingKey(
                 parts,
+                requests,
                 input.width(),
                 input.height(),
                 input.travelMs(),
@@ -113,6 +119,7 @@ record DrawingKey(
         return equals(
                 new DrawingKey(
                         parts,
+                        requests,
                         other.width,
                         other.height,
                         other.travelMs,
@@ -138,6 +145,12 @@ record DrawingKey(
                 return 0;
             }
         }
+        return textsFreshMs(input);
+    }
+
+    /// The same for what does not move.
+    static long textsFreshMs(DrawingInput input) {
+        Snapshot now = input.snapshot();
         boolean ages =
                 now.nodes().stream().anyMatch(DrawingKey::isDown)
                         || Countdowns.mayRun(now)

@@ -167,7 +167,7 @@ public final class GroupsSideBySide {
         }
         double whole = Math.max(input.height(), top + height + 2);
         List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
-        Pulsing.draw(drawing, elements, input);
+        Pulsing.draw(drawing, elements, input, content.pulsingEndMs());
         Reference lit = content.options().lit();
         if (lit != null) {
             NamedElements.of(lit, elements).light(drawing);

@@ -11,7 +11,8 @@ import dev.vitrine.ui.theme.Tint;
 
 import java.util.List;
 
-/// Draws a halo that pulses around each control of the student's turn.
+/// Draws a halo that pulses around each control of the student's turn. After a few pulses the halo
+/// stays at its brightest, so that a waiting lesson paints nothing.
 ///
 /// A control is a button whose value is an [Effect]. Its action is [DrawingAction.Verb#TURN], or
 /// what the button does anyway.
@@ -25,15 +26,22 @@ final class Pulsing {
     }
 
     private static final long PERIOD_MS = 1_400;
+    private static final int PULSES = 6;
     private static final double INNER = 4;
     private static final double OUTER = 5;
     private static final double RADIUS = 8;
 
     private Pulsing() {}
 
+    /// When halos that appear now stop pulsing, in the pulse's time.
+    static long endMs(long frameMs) {
+        return (Math.floorDiv(frameMs, PERIOD_MS) + PULSES) * PERIOD_MS + PERIOD_MS / 2;
+    }
+
     /// @param elements all those of the drawing
-    static void draw(DrawingBuilder drawing, List<DrawnElement> elements, DrawingInput input) {
-        double strength = strength(input);
+    static void draw(
+            DrawingBuilder drawing, List<DrawnElement> elements, DrawingInput input, long endMs) {
+        double strength = strength(input, endMs);
         for (DrawnElement element : elements) {
             if (isOfTurn(element)) {
                 Ink ink = element.value() == Effect.STOPS ? Ink.DANGER : Ink.ACCENT;
@@ -48,11 +56,12 @@ final class Pulsing {
     }
 
     /// From 0 to 1 and back; halfway in a still picture.
-    private static double strength(DrawingInput input) {
+    private static double strength(DrawingInput input, long endMs) {
         if (input.isStill()) {
             return 0.6;
         }
-        double share = (double) Math.floorMod(input.frameMs(), PERIOD_MS) / PERIOD_MS;
+        double share =
+                (double) Math.floorMod(Math.min(input.frameMs(), endMs), PERIOD_MS) / PERIOD_MS;
         return (1 - Math.cos(2 * Math.PI * share)) / 2;
     }
 

@@ -49,6 +49,7 @@ final class StageContent {
     private final List<Pipeline> pipelines;
     private ReaderRoom readerRoom = ReaderRoom.TIGHT;
     private boolean isStill = true;
+    private long pulsingEndMs = Long.MAX_VALUE;
     private boolean isExplored;
     private boolean hasRoomForSigns;
 
@@ -184,6 +185,16 @@ final class StageContent {
     /// Only for [StageLayout], before it draws.
     void setStill(boolean isStill) {
         this.isStill = isStill;
+    }
+
+    /// When the controls of the student's turn stop pulsing, in the pulse's time.
+    long pulsingEndMs() {
+        return pulsingEndMs;
+    }
+
+    /// Only for [StageLayout], before it draws.
+    void setPulsingEndMs(long frameMs) {
+        pulsingEndMs = frameMs;
     }
 
     /// Whether a user explores this stage in the window. A film and a lesson are not explored.

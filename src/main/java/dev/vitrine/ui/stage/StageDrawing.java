@@ -141,7 +141,7 @@ record StageDrawing(
         Rings.draw(pointing, above.elements(), pointedOut(input));
         Drawing rings = pointing.drawing(input.width(), geometry.height());
         DrawingBuilder pulsing = new DrawingBuilder(measure);
-        Pulsing.draw(pulsing, above.elements(), input);
+        Pulsing.draw(pulsing, above.elements(), input, recordDots.content().pulsingEndMs());
         StageOptions options = recordDots.content().options();
         if (options.lit() != null) {
             NamedElements.of(

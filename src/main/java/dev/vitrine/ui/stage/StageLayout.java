@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /// Draws the stage at the closest [ZoomLevel] at which all partitions fit, or at the one that the
@@ -31,15 +32,12 @@ public final class StageLayout implements DrawingSource {
     /// A log with fewer cells is drawn as a bar.
     private static final int CELLS_MIN = 4;
 
-    /// How often texts are drawn again while requests move, in the pulse's time. Drawing only the
-    /// requests is much cheaper.
-    private static final long READ_MS = 40;
-
     /// With clients on both sides, a wider gap for lanes would make the cells too narrow.
     private static final double LANE_BETWEEN_COLUMNS = 150;
 
     private final RecordFlow flow = new RecordFlow();
     private final StageMotion motion = new StageMotion();
+    private final LastDrawing last = new LastDrawing();
     private StageOptions options = StageOptions.EXPLORE;
     private @Nullable StepNeeds needs;
     private ReceivedRecords received = ReceivedRecords.NONE;
@@ -53,8 +51,6 @@ public final class StageLayout implements DrawingSource {
     private Runnable onZoom = () -> {};
     private @Nullable Predicate<DrawnElement> onPress;
     private ZoomLevel shown = ZoomLevel.LANES;
-    private @Nullable DrawingKey seen;
-    private @Nullable DrawingKey glance;
     private Drawing drawn = Drawing.EMPTY;
 
     /// The newest complete drawing; null for an empty stage.
@@ -63,9 +59,9 @@ public final class StageLayout implements DrawingSource {
     /// The pulse's time of the newest drawing.
     private long frameMs;
 
-    private long drawnAtFrameMs;
-    private long drawnAtMs;
-    private long freshMs;
+    /// When the controls of the student's turn stop pulsing; empty until they are drawn.
+    private OptionalLong pulsingEndMs = OptionalLong.empty();
+
     private double wheel;
 
     /// A stage that shows a level even if not everything fits.
@@ -106,7 +102,7 @@ public final class StageLayout implements DrawingSource {
     /// @param onPress gets each element that is pressed, and says whether it has handled it
     public void setOnPress(Predicate<DrawnElement> onPress) {
         this.onPress = onPress;
-        forget();
+        last.forget();
     }
 
     private boolean isExplored() {
@@ -137,18 +133,14 @@ public final class StageLayout implements DrawingSource {
     /// @param contents the records in the logs
     public void setContents(RecordContents contents) {
         this.contents = contents;
-        forget();
-    }
-
-    private void forget() {
-        seen = null;
-        glance = null;
+        last.forget();
     }
 
     /// The caller redraws the stage.
     public void setOptions(StageOptions options) {
         this.options = options;
-        forget();
+        pulsingEndMs = OptionalLong.empty();
+        last.forget();
     }
 
     /// The caller redraws the stage.
@@ -156,7 +148,7 @@ public final class StageLayout implements DrawingSource {
     /// @param needs of the step of a lesson; null to show everything
     public void setNeeds(@Nullable StepNeeds needs) {
         this.needs = needs;
-        forget();
+        last.forget();
     }
 
     /// Takes the options and the needs of the stage beside this one.
@@ -188,7 +180,7 @@ public final class StageLayout implements DrawingSource {
     /// Keeps the cells of a lesson small, for a picture that shows only a part of the stage.
     public void keepCompact() {
         isCompact = true;
-        forget();
+        last.forget();
     }
 
     /// Zooms in, or out for a negative step.
@@ -230,6 +222,10 @@ public final class StageLayout implements DrawingSource {
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         frameMs = input.frameMs();
+        if (pulsingEndMs.isEmpty() && !input.isStill()) {
+            pulsingEndMs = OptionalLong.of(Pulsing.endMs(frameMs));
+            last.forget();
+        }
         if (!options.isLesson() || input.isStill()) {
             return drawNow(input, measure);
         }
@@ -248,15 +244,16 @@ public final class StageLayout implements DrawingSource {
         drawnSnapshot = input.snapshot();
         isWaiting = contents.ask();
         if (contents.version() != drawnContents) {
-            forget();
+            last.forget();
         }
         DrawingKey now = DrawingKey.of(input, chosen);
         StageDrawing lately = rested;
-        boolean isStillSo = isStillSo(now, input);
+        boolean isStillSo = last.isStillSo(now, input);
         if (isStillSo && !isPulsing() && !motion.isMoving()) {
             return drawn;
         }
-        if (lately != null && (isStillSo || isReadable(now, input))) {
+        if (lately != null
+                && (isStillSo || last.isReadable(now, input, options.isLesson(), flow.ways()))) {
             drawn =
                     motion.show(
                             lately.at(input, flow.ways(), measure), input, flow.ways(), measure);
@@ -265,37 +262,15 @@ public final class StageLayout implements DrawingSource {
         drawnContents = contents.version();
         drawn = drawn(input, measure);
         isWaiting = contents.ask();
-        drawnAtFrameMs = input.frameMs();
-        seen = now;
-        glance = shown == ZoomLevel.MATRIX ? DrawingKey.atAGlance(input, chosen) : null;
-        drawnAtMs = input.nowMs();
-        freshMs = DrawingKey.freshMs(input);
+        last.remember(now, input, shown, flow.ways());
         return drawn;
-    }
-
-    /// Whether only the requests in flight need to be drawn again.
-    private boolean isReadable(DrawingKey now, DrawingInput input) {
-        long age = input.frameMs() - drawnAtFrameMs;
-        return !input.isStill() && age >= 0 && age < READ_MS && seen != null && now.isSeenAs(seen);
-    }
-
-    /// Whether the last drawing is still valid.
-    private boolean isStillSo(DrawingKey now, DrawingInput input) {
-        long age = input.nowMs() - drawnAtMs;
-        if (age < 0) {
-            return false;
-        }
-        boolean same = now.equals(seen) && age < freshMs;
-        return same
-                || (glance != null
-                        && age < DrawingKey.GLANCE_MS
-                        && glance.equals(DrawingKey.atAGlance(input, chosen)));
     }
 
     private Drawing drawn(DrawingInput input, TextMeasure measure) {
         StageContent content =
                 new StageContent(input.snapshot(), input.nowMs(), options, needs, flow.ways());
         content.setStill(input.isStill());
+        pulsingEndMs.ifPresent(content::setPulsingEndMs);
         content.setExplored(isExplored());
         if (content.brokers().isEmpty()) {
             motion.clear();
@@ -385,7 +360,7 @@ public final class StageLayout implements DrawingSource {
 
     /// Whether controls of the student's turn pulse.
     private boolean isPulsing() {
-        return !options.turn().isEmpty();
+        return !options.turn().isEmpty() && frameMs < pulsingEndMs.orElse(Long.MAX_VALUE);
     }
 
     /// The closest level at which everything fits; the matrix if it fits at none. A film never

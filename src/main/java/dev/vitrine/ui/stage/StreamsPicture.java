@@ -151,7 +151,7 @@ final class StreamsPicture {
         }
         double whole = Math.max(input.height(), card.bottom() + 2);
         List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
-        Pulsing.draw(drawing, elements, input);
+        Pulsing.draw(drawing, elements, input, content.pulsingEndMs());
         Reference lit = content.options().lit();
         if (lit != null) {
             NamedElements.of(lit, elements).light(drawing);

@@ -1,0 +1,85 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.ui.draw.DrawingInput;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// Remembers what the stage was last laid out for, and decides how long that layout can be reused.
+/// Drawing only what moves is much cheaper than a new layout.
+final class LastDrawing {
+    /// How often texts are drawn again while requests move, in the pulse's time.
+    private static final long READ_MS = 40;
+
+    /// The same in a lesson while only requests change. It draws records instead of them.
+    private static final long LESSON_READ_MS = 250;
+
+    /// The same while the cluster's time stands still. The ledger can change without an event.
+    private static final long STANDING_MS_MAX = 2_000;
+
+    private @Nullable DrawingKey seen;
+    private @Nullable DrawingKey glance;
+    private List<RecordFlow.Way> ways = List.of();
+    private long atMs;
+    private long freshMs;
+    private long atFrameMs;
+
+    /// When the cluster or its time last differed from the drawing before.
+    private long changedAtFrameMs;
+
+    /// The next drawing needs a new layout.
+    void forget() {
+        seen = null;
+        glance = null;
+    }
+
+    /// The stage has been laid out.
+    void remember(
+            DrawingKey key, DrawingInput input, ZoomLevel level, List<RecordFlow.Way> drawnWays) {
+        atFrameMs = input.frameMs();
+        if (!standsStill(key, input)) {
+            changedAtFrameMs = atFrameMs;
+        }
+        seen = key;
+        glance = level == ZoomLevel.MATRIX ? DrawingKey.atAGlance(input, key.chosen()) : null;
+        ways = drawnWays;
+        atMs = input.nowMs();
+        freshMs = DrawingKey.freshMs(input);
+    }
+
+    /// Whether the whole drawing is still valid.
+    boolean isStillSo(DrawingKey now, DrawingInput input) {
+        long age = input.nowMs() - atMs;
+        if (age < 0) {
+            return false;
+        }
+        return (age < freshMs && now.equals(seen))
+                || (glance != null
+                        && age < DrawingKey.GLANCE_MS
+                        && glance.equals(DrawingKey.atAGlance(input, now.chosen())));
+    }
+
+    /// Whether only what moves needs to be drawn again.
+    boolean isReadable(
+            DrawingKey now, DrawingInput input, boolean isLesson, List<RecordFlow.Way> waysNow) {
+        long age = input.frameMs() - atFrameMs;
+        if (input.isStill() || age < 0 || seen == null || !now.isSeenAs(seen)) {
+            return false;
+        }
+        if (age < READ_MS) {
+            return true;
+        }
+        if (!isLesson || !now.parts().equals(seen.parts()) || !waysNow.equals(ways)) {
+            return false;
+        }
+        // The longer nothing has changed, the longer the next layout can wait.
+        return standsStill(now, input)
+                ? age < Math.min(STANDING_MS_MAX, atFrameMs - changedAtFrameMs)
+                : age < Math.min(LESSON_READ_MS, DrawingKey.textsFreshMs(input));
+    }
+
+    private boolean standsStill(DrawingKey now, DrawingInput input) {
+        return input.nowMs() == atMs && now.equals(seen);
+    }
+}

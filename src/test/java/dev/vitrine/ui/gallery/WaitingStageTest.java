@@ -1,0 +1,76 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.theme.Theme;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/// While a lesson waits for the student, its stage comes to rest.
+final class WaitingStageTest {
+    private static final long LATER_MS = 20_000;
+
+    private final Exhibit turn = exhibit("lesson-your-turn");
+    private final StageLayout stage = (StageLayout) turn.source().get();
+
+    @Test
+    void haloPulsesAndThenStays() {
+        assertThat(draw(turn, 0).shapes()).isNotEqualTo(draw(turn, 700).shapes());
+        assertThat(stage.isMoving()).isTrue();
+        List<Shape> brightest = draw(turn, 2_100).shapes();
+
+        assertThat(draw(turn, LATER_MS).shapes()).isEqualTo(brightest);
+        assertThat(draw(turn, LATER_MS + 700).shapes()).isEqualTo(brightest);
+        assertThat(stage.isMoving()).isFalse();
+    }
+
+    @Test
+    void nextTurnPulsesAgain() {
+        draw(turn, 0);
+        draw(turn, LATER_MS);
+
+        stage.setOptions(stage.options());
+        draw(turn, LATER_MS + 50);
+
+        assertThat(stage.isMoving()).isTrue();
+    }
+
+    @Test
+    void changeAfterALongWaitIsShownAtOnce() {
+        draw(turn, 0);
+        assertThat(draw(turn, LATER_MS).element("restart-3")).isNull();
+
+        assertThat(draw(exhibit("lesson-lost"), LATER_MS + 50).element("restart-3")).isNotNull();
+    }
+
+    private Drawing draw(Exhibit moment, long frameMs) {
+        DrawingInput input =
+                new DrawingInput(
+                        moment.snapshot(),
+                        moment.nowMs(),
+                        turn.width(),
+                        turn.height(),
+                        DrawingView.TRAVEL_MS,
+                        null,
+                        RecordHighlight.NONE,
+                        List.of(),
+                        Theme.DARK.palette(),
+                        frameMs);
+        return stage.draw(input, (text, style) -> style.size() * text.length() / 2);
+    }
+
+    private static Exhibit exhibit(String name) {
+        return Exhibits.all().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}
