@@ -32,6 +32,16 @@ public record Box(double x, double y, double width, double height) {
                 Math.max(bottom(), other.bottom()) - top);
     }
 
+    /// The part that two overlapping boxes share.
+    Box intersection(Box other) {
+        return around(
+                Math.max(x, other.x),
+                Math.max(y, other.y),
+                Math.min(right(), other.right()),
+                Math.min(bottom(), other.bottom()),
+                0);
+    }
+
     public double area() {
         return width * height;
     }

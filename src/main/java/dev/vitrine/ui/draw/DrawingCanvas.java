@@ -1,32 +1,43 @@
 package dev.vitrine.ui.draw;
 
 import dev.vitrine.ui.theme.Ink;
-import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Theme;
 
-import javafx.scene.canvas.Canvas;
-import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.Group;
+import javafx.scene.Node;
 import javafx.scene.transform.Scale;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Keeps a canvas up to date with a drawing, and repaints only what changed.
+///
+/// After any change to a canvas, JavaFX paints the whole canvas into the window again, with all
+/// that lies behind it. So a picture that moves consists of many [CanvasTile]s.
 final class DrawingCanvas {
     /// After this many partial repaints everything is painted: a canvas in a hidden window keeps
     /// all its paint commands until it is painted completely.
     private static final int PARTS_MAX = 4_000;
 
-    private static final double FOCUS_RING = 2;
-    private static final double SCROLL_BAR = 4;
+    /// In pixels of the canvas.
+    private static final int TILE_WIDTH = 256;
 
-    private final Canvas canvas = new Canvas();
+    private static final int TILE_HEIGHT = 192;
+
+    /// Tiles overlap. Otherwise a seam would show where an edge lies between pixels of the screen.
+    private static final int OVERLAP = 4;
+
+    private final Group canvas = new Group();
+    private final List<CanvasTile> tiles = new ArrayList<>();
     private final Scale shrink = new Scale(1, 1);
     private final FontMeasure measure;
     private final Ink ground;
     private @Nullable Look painted;
     private int partsPainted;
+    private boolean isSplit;
+    private Box pixels = new Box(0, 0, 0, 0);
 
     /// What the pixels depend on, in addition to the drawing.
     ///
@@ -40,7 +51,25 @@ final class DrawingCanvas {
             double resolution,
             double scrollY,
             double drawingHeight,
-            @Nullable Box focus) {}
+            @Nullable Box focus) {
+        /// The whole pixels of the canvas that cover an area of the drawing.
+        Box inPixels(Box area) {
+            return Box.around(
+                    Math.floor(area.x() * resolution),
+                    Math.floor((area.y() - scrollY) * resolution),
+                    Math.ceil(area.right() * resolution),
+                    Math.ceil((area.bottom() - scrollY) * resolution),
+                    0);
+        }
+
+        Box inDrawing(Box pixels) {
+            return new Box(
+                    pixels.x() / resolution,
+                    pixels.y() / resolution + scrollY,
+                    pixels.width() / resolution,
+                    pixels.height() / resolution);
+        }
+    }
 
     /// @param ground the background
     DrawingCanvas(FontMeasure measure, Ink ground) {
@@ -50,28 +79,58 @@ final class DrawingCanvas {
         canvas.getTransforms().add(shrink);
     }
 
-    Canvas node() {
+    Node node() {
         return canvas;
     }
 
     boolean isEmpty() {
-        return canvas.getWidth() <= 0;
+        return pixels.width() <= 0;
     }
 
     /// @param width of the view, in pixels at 100 %
     /// @return whether the size changed, which clears the canvas
     boolean resize(double width, double height, double resolution) {
-        double pixelsWide = Math.ceil(width * resolution);
-        double pixelsHigh = Math.ceil(height * resolution);
-        if (canvas.getWidth() == pixelsWide && canvas.getHeight() == pixelsHigh) {
+        Box wanted = new Box(0, 0, Math.ceil(width * resolution), Math.ceil(height * resolution));
+        if (wanted.equals(pixels)) {
             return false;
         }
-        canvas.setWidth(pixelsWide);
-        canvas.setHeight(pixelsHigh);
+        pixels = wanted;
+        layOutTiles();
         painted = null;
         shrink.setX(1 / resolution);
         shrink.setY(1 / resolution);
         return true;
+    }
+
+    /// Uses small tiles from now on. A still picture has only one, which paints each shape once.
+    ///
+    /// @return whether the canvas must be painted again
+    boolean split() {
+        if (isSplit) {
+            return false;
+        }
+        isSplit = true;
+        layOutTiles();
+        forget();
+        return true;
+    }
+
+    private void layOutTiles() {
+        int width = isSplit ? TILE_WIDTH : (int) pixels.width();
+        int height = isSplit ? TILE_HEIGHT : (int) pixels.height();
+        int used = 0;
+        for (int y = 0; y < pixels.height(); y += height) {
+            for (int x = 0; x < pixels.width(); x += width) {
+                if (used == tiles.size()) {
+                    tiles.add(new CanvasTile(measure, ground));
+                    canvas.getChildren().add(tiles.getLast().node());
+                }
+                Box place = new Box(x, y, width + OVERLAP, height + OVERLAP);
+                tiles.get(used++).moveTo(place.intersection(pixels));
+            }
+        }
+        canvas.getChildren().remove(used, tiles.size());
+        tiles.subList(used, tiles.size()).clear();
     }
 
     /// The next drawing is painted completely.
@@ -90,69 +149,18 @@ final class DrawingCanvas {
         painted = look;
         if (areas == null) {
             partsPainted = 0;
-            paint(drawing, look, new Box(0, 0, look.width(), drawing.height()), false);
+            paint(drawing, look, pixels);
         } else {
             for (Box area : areas) {
                 partsPainted++;
-                paint(drawing, look, wholePixels(area, look), true);
+                paint(drawing, look, look.inPixels(area));
             }
         }
     }
 
-    /// @param partly whether `area` is only a part of the view
-    private void paint(Drawing drawing, Look look, Box area, boolean partly) {
-        Palette palette = look.theme().palette();
-        GraphicsContext g = canvas.getGraphicsContext2D();
-        g.save();
-        if (partly) {
-            clip(g, area, look);
+    private void paint(Drawing drawing, Look look, Box area) {
+        for (CanvasTile tile : tiles) {
+            tile.paint(drawing, look, area);
         }
-        g.scale(look.resolution(), look.resolution());
-        g.translate(0, -look.scrollY());
-        g.setFill(palette.color(ground));
-        // The last pixels of the canvas may lie partly outside the view.
-        g.fillRect(0, look.scrollY(), look.width() + 1, look.height() + 1);
-        Painter painter = new Painter(g, palette, measure);
-        painter.paint(drawing, area);
-        if (look.focus() != null) {
-            painter.focusRing(look.focus(), FOCUS_RING);
-        }
-        g.translate(0, look.scrollY());
-        if (drawing.height() > look.height()) {
-            double share = look.height() / drawing.height();
-            g.setFill(palette.color(Ink.FAINT));
-            g.fillRoundRect(
-                    look.width() - SCROLL_BAR - 2,
-                    look.scrollY() * share,
-                    SCROLL_BAR,
-                    look.height() * share,
-                    SCROLL_BAR,
-                    SCROLL_BAR);
-        }
-        g.restore();
-    }
-
-    /// JavaFX clips quickly only to a rectangle of exactly whole pixels. For any other shape it
-    /// paints and blends a mask of the whole canvas.
-    private static void clip(GraphicsContext g, Box area, Look look) {
-        double resolution = look.resolution();
-        g.beginPath();
-        g.rect(
-                Math.rint(area.x() * resolution),
-                Math.rint((area.y() - look.scrollY()) * resolution),
-                Math.rint(area.width() * resolution),
-                Math.rint(area.height() * resolution));
-        g.clip();
-    }
-
-    /// Rounds to whole pixels of the canvas.
-    private static Box wholePixels(Box area, Look look) {
-        double resolution = look.resolution();
-        double scrollY = look.scrollY();
-        double left = Math.floor(area.x() * resolution) / resolution;
-        double right = Math.ceil(area.right() * resolution) / resolution;
-        double top = Math.floor((area.y() - scrollY) * resolution) / resolution + scrollY;
-        double bottom = Math.ceil((area.bottom() - scrollY) * resolution) / resolution + scrollY;
-        return new Box(left, top, right - left, bottom - top);
     }
 }

@@ -152,7 +152,7 @@ public final class DrawingView extends Region {
     /// @param frameMs the pulse's time
     public void frame(long frameMs) {
         this.frameMs = frameMs;
-        if (source.isMoving()) {
+        if ((frameMs != DrawingInput.NO_PULSE && canvas.split()) || source.isMoving()) {
             redraw();
         }
     }

@@ -52,6 +52,7 @@ class RepaintTest {
         view.resize(1_000, 770);
         root.applyCss();
         root.layout();
+        long frameMs = 0;
         for (String name : story) {
             Exhibit exhibit =
                     Exhibits.all().stream()
@@ -60,6 +61,12 @@ class RepaintTest {
                             .orElseThrow();
             view.selectionProperty().set(exhibit.selection());
             view.show(exhibit.snapshot(), exhibit.nowMs());
+            // The second frame ends a movement that the first has begun.
+            for (int frame = 0; frame < 2; frame++) {
+                frameMs += 10_000;
+                view.frame(frameMs);
+                root.layout();
+            }
         }
         SnapshotParameters parameters = new SnapshotParameters();
         parameters.setTransform(Transform.scale(scale, scale));
