@@ -179,7 +179,9 @@ public record Lesson(
             Guidance guidance) {
         /// Whether the output of the step before stays, because the question may be about it.
         public boolean keepsOutput() {
-            return question != null && actions.isEmpty();
+            return (question != null && actions.isEmpty())
+                    || (question instanceof Question.OfChoice asked
+                            && asked.choices().stream().anyMatch(each -> each.output() != null));
         }
 
         /// This step with other actions.

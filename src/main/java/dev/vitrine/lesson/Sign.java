@@ -8,6 +8,7 @@ import java.util.Optional;
 /// A part of the stage's drawing that a lesson's text can refer to, see [Reference].
 public enum Sign {
     RECORDS("the cells of records in a log"),
+    VALUE("a frame at records, with their value below; shown only while a text refers to it"),
     OFFSETS("the numbers below the records of a log"),
     TIMES("the timestamps below the records, in UTC; shown only while a text refers to them"),
     LEADER("the word that marks a leader"),

@@ -23,6 +23,8 @@ public final class OutputReader {
 
     private static final Pattern HEADING = Pattern.compile("[#A-Z][A-Z-]*(?: \\(ID\\))?");
     static final Pattern HEADINGS = Pattern.compile("GROUP [#A-Z() -]+");
+    private static final Pattern EMPTY_GROUP =
+            Pattern.compile("Consumer group '(.+)' has (no active members)\\.");
     private static final Pattern CELL = Pattern.compile("\\S+(?: +\\(\\d+\\))?");
     private static final Pattern ONLY_TOPIC = Pattern.compile("(?:Created topic )?" + TOPIC);
     private static final Pattern OFFSET = Pattern.compile(TOPIC + ":(\\d+):(\\d*)");
@@ -104,7 +106,11 @@ public final class OutputReader {
     }
 
     private void readGroups(String line, Row row) {
-        if (HEADINGS.matcher(line).matches()) {
+        Matcher empty = EMPTY_GROUP.matcher(line);
+        if (empty.matches()) {
+            row.values.put(Field.GROUP, empty.group(1));
+            row.add(empty.start(2), empty.end(2), Field.MEMBERS, "0");
+        } else if (HEADINGS.matcher(line).matches()) {
             headings = HEADING.matcher(line).results().toList();
         } else if (line.isBlank()) {
             headings = List.of();

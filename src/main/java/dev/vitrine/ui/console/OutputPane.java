@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -54,7 +53,7 @@ final class OutputPane extends ScrollPane {
     private final VBox column = new VBox(selection, marks, light);
     private final DoubleProperty wrapWidth = new SimpleDoubleProperty();
     private Consumer<@Nullable OutputValue> onPoint = value -> {};
-    private Function<OutputValue, Mark> markOf = value -> Mark.NONE;
+    private ValueMarks valueMarks = new ValueMarks(List.of(), null, null);
     private Consumer<OutputValue> onChoose = value -> {};
     private @Nullable Pointed pointed;
     private Place anchor = Place.FIRST;
@@ -139,8 +138,8 @@ final class OutputPane extends ScrollPane {
     /// Marks values of the lines that are shown.
     ///
     /// @param onChoose gets an offered value that the user has clicked
-    void mark(Function<OutputValue, Mark> markOf, Consumer<OutputValue> onChoose) {
-        this.markOf = markOf;
+    void mark(ValueMarks valueMarks, Consumer<OutputValue> onChoose) {
+        this.valueMarks = valueMarks;
         this.onChoose = onChoose;
         for (Row row : rows) {
             row.text.fontProperty().subscribe((before, now) -> drawMarks());
@@ -152,9 +151,10 @@ final class OutputPane extends ScrollPane {
         marks.getChildren().clear();
         for (Row row : rows) {
             for (OutputValue value : row.line.values()) {
-                Mark mark = markOf.apply(value);
+                Mark mark = valueMarks.on(value);
                 if (mark != Mark.NONE) {
-                    Bounds letters = behind(row, value.from(), value.to(), "").getLayoutBounds();
+                    OutputValue part = valueMarks.marked(value);
+                    Bounds letters = behind(row, part.from(), part.to(), "").getLayoutBounds();
                     Rectangle plate =
                             new Rectangle(
                                     Math.round(letters.getMinX()) - MARK_GAP,
@@ -172,7 +172,7 @@ final class OutputPane extends ScrollPane {
     }
 
     private boolean isOffered(@Nullable Pointed at) {
-        return at != null && markOf.apply(at.value) == Mark.OFFERED;
+        return at != null && valueMarks.on(at.value) == Mark.OFFERED;
     }
 
     private void choose(@Nullable Pointed at) {

@@ -27,6 +27,8 @@ import java.util.function.UnaryOperator;
 /// Shows a value of a tool's output on a stage: rings around what it stands for, and a sentence.
 public final class StageLight {
     private static final double RING_GAP = 2;
+    private static final double BRACKET_GAP = 6;
+    private static final double OFFSETS = 20;
     private static final double RING_RADIUS = 8;
     private static final double RING_WIDTH = 2.5;
 
@@ -77,12 +79,28 @@ public final class StageLight {
                         .flatMap(value -> lit(value, drawing.elements()).stream())
                         .distinct()
                         .toList()) {
-            Box ring = element.bounds().inset(-RING_GAP);
+            Box ring = ring(element);
             Tint tint = Tint.of(Ink.ACCENT);
             shapes.add(
                     new Shape.Plate(ring, RING_RADIUS, null, tint, RING_WIDTH, Shape.Dash.SOLID));
         }
         return new Drawing(drawing.width(), drawing.height(), shapes, drawing.elements());
+    }
+
+    /// The bracket of a lag is the upper edge of its element, so its ring also takes in the
+    /// offsets.
+    private static Box ring(DrawnElement element) {
+        Box box = element.bounds().inset(-RING_GAP);
+        if (element.value() instanceof SignMeaning meaning
+                && meaning.sign() == Sign.LAG
+                && meaning.offsets() != null) {
+            return new Box(
+                    box.x() - BRACKET_GAP,
+                    box.y() - OFFSETS,
+                    box.width() + 2 * BRACKET_GAP,
+                    box.height() + OFFSETS);
+        }
+        return box;
     }
 
     /// The elements that a value stands for: its sign if the stage has it, otherwise its things.

@@ -44,7 +44,7 @@ public final class StepOutput {
         }
         pane.show(lines);
         pane.mark(
-                ValueMarks.of(model)::on,
+                ValueMarks.of(model),
                 value -> {
                     if (asked != null) {
                         asked.answerBy(value).ifPresent(choose);

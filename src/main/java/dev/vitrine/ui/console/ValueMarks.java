@@ -1,14 +1,19 @@
 package dev.vitrine.ui.console;
 
+import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.tools.CommandOutput;
 import dev.vitrine.tools.OutputValue;
+import dev.vitrine.tools.OutputValue.Field;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.ShownQuestion;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /// Which values in the output of a step stand out: the answers to its question, and the values that
@@ -53,11 +58,31 @@ public record ValueMarks(
                 : Mark.NONE;
     }
 
+    /// The part of a value that has the mark. Where a text says who took over, that is the first of
+    /// the replicas.
+    OutputValue marked(OutputValue value) {
+        List<Integer> replicas = value.numbers(Field.REPLICAS);
+        if (value.field() != Field.REPLICAS
+                || replicas.isEmpty()
+                || references.stream()
+                        .filter(each -> each.sign() == Sign.TOOK_OVER)
+                        .flatMap(each -> each.subjects().stream())
+                        .noneMatch(thing -> OutputSpot.isAbout(value, thing))) {
+            return value;
+        }
+        String first = replicas.getFirst().toString();
+        Map<Field, String> row = new EnumMap<>(value.row());
+        row.put(Field.REPLICAS, first);
+        int to = value.to() - value.value().length() + first.length();
+        return new OutputValue(value.from(), to, Field.REPLICAS, row);
+    }
+
     /// The values whose things have a ring on the stage.
     public List<OutputValue> lit(List<CommandOutput> outputs) {
         return outputs.stream()
                 .flatMap(output -> output.values().stream())
                 .filter(value -> on(value) == Mark.LIT || on(value) == Mark.RIGHT)
+                .map(this::marked)
                 .toList();
     }
 }

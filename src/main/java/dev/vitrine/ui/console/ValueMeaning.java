@@ -180,6 +180,8 @@ final class ValueMeaning {
                     case REPLICAS -> Sign.REPLICA_LIST;
                     case ISR -> Sign.ISR;
                     case CONSUMER_ID -> at.value().isEmpty() ? Sign.NOBODY_READS : null;
+                    case MEMBERS ->
+                            at.numbers(Field.MEMBERS).contains(0) ? Sign.NOBODY_READS : null;
                     default -> sign(at);
                 };
         return sign != null

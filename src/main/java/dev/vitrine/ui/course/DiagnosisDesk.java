@@ -20,6 +20,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,8 +30,38 @@ final class DiagnosisDesk extends VBox {
     private static final double GAP = 8;
 
     private final FlowPane metrics = new FlowPane(GAP, GAP);
+    private final FlowPane records = new FlowPane(GAP, GAP);
     private final ConsolePane console;
     private List<Metric> shown = List.of();
+    private Totals totals = new Totals(0, 0, 0);
+
+    /// What the lesson's programs count together. It shows a symptom, and names no program.
+    private record Totals(long sent, long confirmed, long read) {
+        static Totals of(Snapshot snapshot) {
+            long sent = 0;
+            long confirmed = 0;
+            long read = 0;
+            for (Snapshot.ClientView client : snapshot.clients()) {
+                Snapshot.Produced produced = client.produced();
+                Snapshot.Consumed consumed = client.consumed();
+                sent += produced == null ? 0 : produced.sent();
+                confirmed += produced == null ? 0 : produced.acknowledged();
+                read += consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
+            }
+            return new Totals(sent, confirmed, read);
+        }
+
+        List<Node> tiles() {
+            List<Node> tiles = new ArrayList<>();
+            tiles.add(tile(say("Records sent"), sent, false));
+            tiles.add(tile(say("Confirmed by Kafka"), confirmed, confirmed < sent));
+            tiles.add(tile(say("Read by consumers"), read, false));
+            if (read < confirmed) {
+                tiles.add(tile(say("Confirmed, but still not read"), confirmed - read, true));
+            }
+            return tiles;
+        }
+    }
 
     DiagnosisDesk(Diagnosis diagnosis, CurrentSession current) {
         super(GAP);
@@ -55,11 +86,16 @@ final class DiagnosisDesk extends VBox {
             commands.getChildren().add(button);
         }
         VBox.setVgrow(console, Priority.ALWAYS);
-        getChildren().addAll(metrics, commands, console);
+        getChildren().addAll(records, metrics, commands, console);
     }
 
     /// Shows the metrics that count something. Rates say little about a cluster at rest.
     void show(Snapshot snapshot) {
+        Totals now = Totals.of(snapshot);
+        if (!now.equals(totals)) {
+            totals = now;
+            records.getChildren().setAll(now.tiles());
+        }
         List<Metric> counts =
                 snapshot.diagnostics().metrics().now().stream()
                         .filter(each -> each.unit().isEmpty() && each.value() >= 0)
@@ -73,15 +109,22 @@ final class DiagnosisDesk extends VBox {
     private static Node tile(Metric metric) {
         boolean isWrong =
                 metric.severity() == Severity.BAD || metric.severity() == Severity.WARNING;
-        Label value = new Label((isWrong ? "! " : "") + Math.round(metric.value()));
+        // A cluster at rest has no lag.
+        boolean lags = metric.mbean().endsWith("records-lag-max") && metric.value() > 0;
+        Label tile = tile(metric.name(), Math.round(metric.value()), isWrong || lags);
+        tile.setTooltip(new Tooltip(say(metric.says())));
+        return tile;
+    }
+
+    private static Label tile(String name, long count, boolean isWrong) {
+        Label value = new Label((isWrong ? "! " : "") + count);
         value.getStyleClass().add("v-metric-value");
-        Label tile = new Label(metric.name(), value);
+        Label tile = new Label(name, value);
         tile.getStyleClass().add("v-metric-tile");
         if (isWrong) {
             tile.getStyleClass().add("v-metric-wrong");
         }
-        tile.setAccessibleText(metric.name() + " " + value.getText());
-        tile.setTooltip(new Tooltip(say(metric.says())));
+        tile.setAccessibleText(name + " " + value.getText());
         return tile;
     }
 

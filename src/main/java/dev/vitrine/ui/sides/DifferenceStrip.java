@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.SettingChange;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.run.action.ActionLog;
@@ -37,7 +38,10 @@ record DifferenceStrip(DrawingBuilder drawing, Box area) {
 
     /// `acks=all`
     static String text(SettingChange change) {
-        return change.setting().setting() + "=" + change.value();
+        String name = change.setting().setting();
+        return change.value().equals(ChangeableSetting.DEFAULT)
+                ? say("%s not set", name)
+                : name + "=" + change.value();
     }
 
     /// @param partedAtMs empty while the clusters have not parted

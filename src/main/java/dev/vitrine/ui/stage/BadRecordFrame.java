@@ -80,6 +80,13 @@ record BadRecordFrame(LogSigns signs) {
                                 EDGE,
                                 Shape.Dash.SOLID));
         Subject replica = signs.replication().replica(signs.log().node());
+        SignMeaning lag = SignMeaning.of(Sign.LAG, INK, new Subject.OfGroup(group.name()), replica);
+        if (signs.replication().content().options().refersTo(lag)) {
+            // A low row has no bracket, so the records that wait stand for the lag.
+            long end = signs.log().highWatermark();
+            Box waiting = signs.cells(offset, end).map(box::union).orElse(box);
+            signs.sign("stuck-lag-" + group.name(), say("%s waiting", end - offset), waiting, lag);
+        }
         // A low row has no flag, so the frame also stands for the committed offset.
         for (Sign sign : List.of(Sign.COMMITTED, Sign.FAILURE)) {
             SignMeaning meaning =

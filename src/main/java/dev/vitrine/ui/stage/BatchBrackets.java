@@ -6,6 +6,7 @@ import static dev.vitrine.ui.draw.NumberFormats.grouped;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
@@ -19,6 +20,7 @@ import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.log.StoredBatch;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
+import dev.vitrine.workload.BatchSettings;
 import dev.vitrine.workload.RecordId;
 
 import java.util.ArrayList;
@@ -61,12 +63,30 @@ record BatchBrackets(SignLines lines, StageContent content, List<Cell> cells) {
     }
 
     /// The longest first.
-    private static List<String> counts(StoredBatch batch) {
+    private List<String> counts(StoredBatch batch) {
         String records = grouped(batch.records());
+        if (isWanted(batch) && wasFull(batch)) {
+            return List.of(say("full batch: left at once"), say("full batch"), say("batch"));
+        }
         // Below fewer cells a bare number would look wrong.
         String least = batch.records() == batch.to() - batch.from() ? records : "…";
         return List.of(
                 say("one batch of %s", records), say("batch of %s", records), say("batch"), least);
+    }
+
+    /// Whether a further record came, for which the batch had no room.
+    private boolean wasFull(StoredBatch batch) {
+        RecordId id = record(batch.from()).id();
+        ClientView producer = id == null ? null : content.snapshot().client(id.producer());
+        if (producer == null || batch.records() < 2 || batch.isCompressed()) {
+            return false;
+        }
+        boolean hasNext =
+                batch.to() < lines.log().row().log().logEndOffset()
+                        || producer.delivery().batching().lingeringRecords() > 0;
+        return hasNext
+                && batch.plainBytes() + batch.size().recordBytes()
+                        > new BatchSettings(producer.settings()).size();
     }
 
     private boolean isWanted(StoredBatch batch) {

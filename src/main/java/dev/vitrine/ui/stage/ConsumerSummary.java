@@ -174,7 +174,21 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
             return List.of();
         }
         List<CardPart> lines = new ArrayList<>();
-        source.newest(consumer.name(), consumed.consumed(), Math.min(recordsMax, RECEIVED_MAX))
+        List<ReceivedRecord> newest =
+                source.newest(
+                        consumer.name(), consumed.consumed(), Math.min(recordsMax, RECEIVED_MAX));
+        int listed = newest.size();
+        if (listed == RECEIVED_MAX && consumed.consumed() > listed) {
+            // The first line says which part of the records this is.
+            ClientView view = consumer.view();
+            long ofRun = consumed.consumed() - (view == null ? 0 : view.run().recordsBefore());
+            boolean isWholeRun = ofRun > 0 && ofRun < listed;
+            listed = isWholeRun ? (int) ofRun : listed - 1;
+            String part = isWholeRun ? say("since its restart:") : say("the last %s:", listed);
+            lines.add(CardPart.Line.of(part, TextStyle.BODY, Ink.MUTED));
+        }
+        newest.stream()
+                .skip((long) newest.size() - listed)
                 .forEach(record -> lines.add(line(record)));
         if (!lines.isEmpty()) {
             lines.addFirst(new CardPart.Space(LIST_AIR));

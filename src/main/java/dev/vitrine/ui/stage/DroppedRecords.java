@@ -6,16 +6,21 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Truncation;
 import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.RecordId;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /// Writes the words at records that a partition has dropped: truncated ones, lost ones, and those
 /// that only a stopped broker has.
@@ -107,9 +112,15 @@ record DroppedRecords(LogSigns signs) {
     /// Names the deleted records below the row, and those that have their offsets now.
     private void replaced(Box cells, Range range) {
         Box low = LogDrawing.belowOffsets(cells);
-        String text = say("deleted: only this broker had them");
-        Optional<Box> words = signs.note(low, low.right(), text, Ink.DANGER_TEXT);
-        SignMeaning meaning = signs.meaning(Sign.DELETED, Ink.DANGER_TEXT);
+        boolean areBack =
+                areStoredAgain() && !signs.replication().isNamed(Sign.DELETED, signs.log().node());
+        String text =
+                areBack
+                        ? say("old copies: sent again, not lost")
+                        : say("deleted: only this broker had them");
+        Ink ink = areBack ? Ink.MUTED : Ink.DANGER_TEXT;
+        Optional<Box> words = signs.note(low, low.right(), text, ink);
+        SignMeaning meaning = signs.meaning(Sign.DELETED, ink);
         signs.sign(
                 "deleted",
                 text,
@@ -119,6 +130,22 @@ record DroppedRecords(LogSigns signs) {
                 && signs.drawn().row().role() != ReplicaRole.GONE) {
             signs.note(cells, signs.end(), say("copied from the new leader"), Ink.GOOD_TEXT);
         }
+    }
+
+    /// Whether the log has each of the truncated records again.
+    private boolean areStoredAgain() {
+        Set<RecordId> truncated = new HashSet<>();
+        Set<RecordId> stored = new HashSet<>();
+        for (Cell cell : signs.drawn().row().cells(signs.window())) {
+            RecordRow record = cell.record();
+            RecordId id = record == null ? null : record.id();
+            if (id != null) {
+                (cell.ghost() == null ? stored : truncated).add(id);
+            } else if (cell.ghost() != null) {
+                return false;
+            }
+        }
+        return !truncated.isEmpty() && stored.containsAll(truncated);
     }
 
     private String reason(Ghost ghost) {

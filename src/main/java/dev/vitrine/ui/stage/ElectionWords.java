@@ -72,7 +72,7 @@ record ElectionWords(Replication replication, int node) {
             String text = say("no gap: broker %s handed over first", former.node());
             return new Word(Sign.HANDOVER, text, say("no gap"), Ink.GOOD_TEXT, true);
         }
-        String text = say("after a gap: broker %s did not hand over", former.node());
+        String text = say("no handover: nobody could write for a while");
         return new Word(Sign.HANDOVER, text, say("after a gap"), Ink.DANGER_TEXT, true);
     }
 

@@ -115,7 +115,8 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
             return List.of();
         }
         List<TopicPartition> ids = Membership.unowned(group);
-        if (ids.isEmpty()) {
+        boolean isEmptyGroup = group.members().isEmpty() && isWanted(Sign.NOBODY_READS);
+        if (ids.isEmpty() && !isEmptyGroup) {
             return List.of();
         }
         List<Subject> about = new ArrayList<>(List.of(new Subject.OfGroup(name)));
@@ -124,7 +125,9 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
         String words = say("nobody reads");
         List<CardPart> parts = new ArrayList<>();
         parts.add(new CardPart.Pill(CardBadge.pill("nobody-reads-" + name, words, false, meaning)));
-        parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, ids, width));
+        if (!ids.isEmpty()) {
+            parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, ids, width));
+        }
         return parts;
     }
 

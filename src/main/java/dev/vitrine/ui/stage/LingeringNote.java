@@ -52,7 +52,7 @@ record LingeringNote(NoteOnCard note, Ink ink) {
         List<CardPart> lines = new ArrayList<>();
         if (batching.lingering().isEmpty()) {
             lines.add(line(say("Its next batch"), TextStyle.NAME, Ink.TEXT));
-            lines.add(new Places(List.of(), 0, false, 0, ink));
+            lines.add(new Places(List.of(), 0, 0, 0, ink));
             lines.add(line(say("empty"), TextStyle.STRONG, Ink.MUTED));
             lines.add(new CardPart.Space(CardPart.Line.HEIGHT));
         } else {
@@ -117,21 +117,15 @@ record LingeringNote(NoteOnCard note, Ink ink) {
                         (batch.bytes() - StoredBatch.HEADER_BYTES) / Math.max(1, batch.records()));
         long free = Math.max(0, (size() - batch.bytes()) / each);
         boolean fitsWhole = batch.records() + free <= fitting;
-        // Otherwise one open place stands for all free ones.
-        List<String> cells = cells(batch, fitsWhole || free == 0 ? fitting : fitting - 1);
         double left =
                 note.content().isStill() ? STILL_LEFT : (double) leftMs(batch) / limitMs(batch);
-        int places = fitsWhole ? batch.records() + (int) free : fitting;
-        return new Places(cells, places, fitsWhole, left, ink);
+        return new Places(
+                fitsWhole ? cells(batch.records()) : List.of(), batch.records(), free, left, ink);
     }
 
-    /// The newest records. The first cell counts those that have no room.
-    private List<String> cells(LingeringBatch batch, int cellsMax) {
-        int named = batch.records() <= cellsMax ? batch.records() : cellsMax - 1;
+    /// The names of the newest records.
+    private List<String> cells(int named) {
         List<String> cells = new ArrayList<>();
-        if (named < batch.records()) {
-            cells.add("+" + grouped(batch.records() - named));
-        }
         // With several partitions the stage does not know which batch has a record.
         TopicView topic = note.content().snapshot().topic(note.client().topic());
         List<SentRecord> newest =
@@ -150,10 +144,10 @@ record LingeringNote(NoteOnCard note, Ink ink) {
 
     /// The frame of the batch, and the clock beside it.
     ///
-    /// @param count of the places in the frame; 0 for an empty batch
-    /// @param areExact whether each free place stands for one record
+    /// @param cells the names of the records; none if the places are too narrow for names
+    /// @param free how many more records of their size fit
     /// @param left the share of `linger.ms`
-    private record Places(List<String> cells, int count, boolean areExact, double left, Ink ink)
+    private record Places(List<String> cells, int records, long free, double left, Ink ink)
             implements CardPart {
         @Override
         public double height() {
@@ -162,14 +156,16 @@ record LingeringNote(NoteOnCard note, Ink ink) {
 
         @Override
         public String text() {
-            return String.join(", ", cells);
+            return cells.isEmpty() && free > 0
+                    ? say("room for %s more", grouped(free))
+                    : String.join(", ", cells);
         }
 
         @Override
         public void draw(DrawingBuilder drawing, Box area, Tint ground) {
             double room = room(area.width());
-            double pitch = Math.min(PITCH_MAX, Math.floor(room / Math.max(1, count)));
-            double width = areExact ? pitch * count : room;
+            double pitch = Math.min(PITCH_MAX, Math.floor(room / Math.max(1, records + free)));
+            double width = cells.isEmpty() ? room : pitch * (records + free);
             Box frame = new Box(area.x(), area.y() + AIR, width + GAP, CELL + 2 * GAP);
             Tint card = Tint.of(Ink.CARD);
             drawing.add(
@@ -180,16 +176,50 @@ record LingeringNote(NoteOnCard note, Ink ink) {
                 record(drawing, new Box(x, frame.y() + GAP, pitch - GAP, CELL), text);
                 x += pitch;
             }
-            double free = areExact ? pitch : frame.right() - x;
-            int places =
-                    areExact ? count - cells.size() : cells.size() < Math.max(1, count) ? 1 : 0;
-            for (int i = 0; i < places; i++) {
-                Box box = new Box(x + i * free, frame.y() + GAP, free - GAP, CELL);
-                drawing.add(
-                        new Shape.Plate(
-                                box, RADIUS, card, Tint.of(Ink.FAINT), 1, Shape.Dash.DASHED));
+            if (cells.isEmpty()) {
+                toScale(drawing, frame.inset(GAP));
+            } else {
+                for (int i = 0; i < free; i++) {
+                    freePlace(drawing, new Box(x + i * pitch, frame.y() + GAP, pitch - GAP, CELL));
+                }
             }
             clock(drawing, area.right() - CLOCK_RADIUS - CLOCK_PEN, area.centreY(), ground);
+        }
+
+        /// One bar for all records, as wide as their share of the batch.
+        private void toScale(DrawingBuilder drawing, Box all) {
+            double used = 0;
+            if (records > 0) {
+                double width = Math.max(GAP, Math.rint(all.width() * records / (records + free)));
+                String count = grouped(records);
+                boolean fits = drawing.width(count, TextStyle.STRONG) <= width - 2;
+                record(drawing, new Box(all.x(), all.y(), width, CELL), fits ? count : "");
+                used = width + GAP;
+            }
+            if (used < all.width()) {
+                Box rest = new Box(all.x() + used, all.y(), all.width() - used, CELL);
+                freePlace(drawing, rest);
+                if (free > 0 && drawing.width(text(), TextStyle.BODY) + AIR <= rest.width()) {
+                    drawing.labelCentred(
+                            rest.centreX(),
+                            rest.centreY(),
+                            text(),
+                            TextStyle.BODY,
+                            Tint.of(Ink.MUTED),
+                            Tint.of(Ink.CARD));
+                }
+            }
+        }
+
+        private static void freePlace(DrawingBuilder drawing, Box box) {
+            drawing.add(
+                    new Shape.Plate(
+                            box,
+                            RADIUS,
+                            Tint.of(Ink.CARD),
+                            Tint.of(Ink.FAINT),
+                            1,
+                            Shape.Dash.DASHED));
         }
 
         /// Paler than in a log, because nothing is stored yet.

@@ -34,6 +34,12 @@ record MarkLines(LogSigns signs) {
             boolean matters =
                     signs.replication().partition().replicas().size() > 1 || stable != null;
             String text = say("high watermark %s", NumberFormats.grouped(log.highWatermark()));
+            if (!matters
+                    && WaitingBrackets.explainsLag(
+                            options, signs.replication().replica(log.node()))) {
+                matters = true;
+                text = say("end %s", NumberFormats.grouped(log.highWatermark()));
+            }
             Box box = matters ? named(high, text) : high;
             sign(Sign.HIGH_WATERMARK, text, box.union(widened(high)), Ink.TEXT);
         }

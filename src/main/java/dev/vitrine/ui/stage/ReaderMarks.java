@@ -254,6 +254,7 @@ final class ReaderMarks {
         BadRecordWords bad = new BadRecordWords(lines, content, contents);
         keys.moved(lines.below(0), cells);
         new TombstoneWords(lines, content.options()).draw(lines.below(0), cells);
+        new ValueWords(lines, content.options()).draw(lines.below(0), cells);
         new AgeLimit(lines, content).draw(lines.below(0));
         if (groups.isEmpty()) {
             bad.caption(lines.below(0));

@@ -19,20 +19,33 @@ import java.util.stream.Stream;
 /// @param own the place of the student's answer; null for none
 /// @param right the place of the right answer; null for none, and while it is not known
 /// @param isJudged whether the right answer is known
+/// @param waitsForOutput whether the student has yet to find the answer in the output of a command
 public record StageAnswers(
         List<Spot> offered,
         boolean hasOthers,
         @Nullable Spot own,
         @Nullable Spot right,
-        boolean isJudged) {
+        boolean isJudged,
+        boolean waitsForOutput) {
     public static final StageAnswers NONE = new StageAnswers(List.of(), false, null, null, false);
+
+    /// For a question that is not about an output.
+    public StageAnswers(
+            List<Spot> offered,
+            boolean hasOthers,
+            @Nullable Spot own,
+            @Nullable Spot right,
+            boolean isJudged) {
+        this(offered, hasOthers, own, right, isJudged, false);
+    }
 
     /// Without an answer of the student the result has no marks.
     ///
     /// @param selected the answer that the student has selected and not given yet
     public static StageAnswers of(@Nullable ShownQuestion asked, @Nullable Long selected) {
         if (asked == null || asked.spots().isEmpty()) {
-            return NONE;
+            return new StageAnswers(
+                    List.of(), false, null, null, false, asked != null && asked.waitsForOutput());
         }
         if (asked.waits()) {
             List<Spot> offered = List.copyOf(asked.spots().values());

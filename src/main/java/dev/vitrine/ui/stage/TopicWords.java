@@ -135,6 +135,16 @@ record TopicWords(CardWords words) {
                     Ink.ACCENT,
                     say("took over: broker %s usually leads", usual),
                     say("took over"));
+            Subject replica = new Replication(content(), partition).replica(usual);
+            words.inRow(
+                    usual,
+                    partition.id(),
+                    new Pill(
+                            "usual-leader-" + partition.id(),
+                            SignMeaning.of(Sign.TOOK_OVER, Ink.GOOD_TEXT, replica),
+                            true,
+                            say("first of the replicas: the usual leader"),
+                            say("usual leader")));
         }
     }
 

@@ -5,9 +5,11 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
 import dev.vitrine.ui.log.RecordState;
@@ -79,8 +81,23 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
                     deleted > 0 && lines.track().window().shows(from)
                             ? List.of(say("%s (+ %s deleted)", text, deleted), text)
                             : List.of(text);
+            if (from == reader.committed() && explainsLag(options, lines.replica())) {
+                String sum =
+                        say(
+                                "end %s − committed %s = lag %s",
+                                NumberFormats.grouped(to),
+                                NumberFormats.grouped(from),
+                                NumberFormats.grouped(to - from));
+                texts = List.of(sum, text);
+            }
             draw(Sign.LAG, reader.textInk(), texts, cells, position);
         }
+    }
+
+    /// Whether the texts refer to the lag of a log, and to the end from which it is computed.
+    static boolean explainsLag(StageOptions options, Subject replica) {
+        return options.refersTo(SignMeaning.of(Sign.LAG, Ink.TEXT, replica))
+                && options.refersTo(SignMeaning.of(Sign.HIGH_WATERMARK, Ink.TEXT, replica));
     }
 
     /// The records between two offsets. Outside the row each offset counts as one.

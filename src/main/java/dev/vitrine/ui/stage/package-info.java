@@ -18,11 +18,11 @@
 ///    [RecordContents] knows. `ReaderMarks` puts the signs of each group's `Readings` on
 ///    `SignLines`, which are as high as the `ReaderRoom` says: `RecordWords`, `ReadTicks`,
 ///    `PositionMarks`, `ContinuedMark`, `CommittedFlags` and `WaitingBrackets`. `SizeRuler` and
-///    `LatestWords` take a free line. `Replication` has the facts for `InSyncFrame`, `CopyLines`,
-///    `ReplicaWords` (with `ElectionWords`), `EmptyDisk` and `LogSigns` (`MissingRecords`,
-///    `DroppedRecords`, `LostPlaces`, `FramedRecords`, `EpochBands`, `MarkLines`), whose words take
-///    the `FreeRoom`. `Countdowns` says which broker or client has a `Countdown`. `BatchBrackets`
-///    with `BatchBytes`, and `NeverStored` show what producers sent
+///    `LatestWords` take a free line, as does `ValueWords`. `Replication` has the facts for
+///    `InSyncFrame`, `CopyLines`, `ReplicaWords` (with `ElectionWords`), `EmptyDisk` and `LogSigns`
+///    (`MissingRecords`, `DroppedRecords`, `LostPlaces`, `FramedRecords`, `EpochBands`,
+///    `MarkLines`), whose words take the `FreeRoom`. `Countdowns` says which broker or client has a
+///    `Countdown`. `BatchBrackets` with `BatchBytes`, and `NeverStored` show what producers sent
 /// 6. `CardGlyphs`: a card's glyphs, with `PartitionHealth`
 /// 7. `ClientColumns`: the columns at the sides, and the `ClientDetail` that fits. For each
 ///    `StageClient`, `ClientSummary` makes a `ClientCard` of `CardPart`s and `CardBadge`s, with

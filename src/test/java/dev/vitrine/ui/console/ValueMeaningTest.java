@@ -2,6 +2,9 @@ package dev.vitrine.ui.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.tools.OutputReader;
 import dev.vitrine.tools.OutputValue;
@@ -10,11 +13,14 @@ import dev.vitrine.tools.ToolCommand;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.DrawnElement.Role;
+import dev.vitrine.ui.stage.StageAnswers;
+import dev.vitrine.ui.stage.StageOptions;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 final class ValueMeaningTest {
     private final List<DrawnElement> stage =
@@ -48,6 +54,40 @@ final class ValueMeaningTest {
         assertThat(lit(Field.PARTITION)).containsExactly("0 on 1", "0 on 3");
         assertThat(lit(Field.LEADER)).containsExactly("0 on 1");
         assertThat(lit(Field.ISR)).containsExactly("0 on 1", "broker 2");
+    }
+
+    private static Reference result(Sign sign, Subject thing) {
+        return new Reference(
+                "", "it", "", true, "", sign, List.of(new Target.OfThing(thing)), null);
+    }
+
+    @Test
+    void textOnWhoTookOverMarksOnlyTheFirstReplica() {
+        Reference text = result(Sign.TOOK_OVER, new Subject.OfPartition("orders", 0));
+        OutputValue part = new ValueMarks(List.of(text), null, null).marked(value(Field.REPLICAS));
+
+        assertThat(part.to() - part.from()).isEqualTo("Replicas: 1".length());
+        assertThat(StageLight.lit(part, stage)).map(DrawnElement::id).containsExactly("0 on 1");
+    }
+
+    @Test
+    void textThatNobodyReadsNamesTheLineOfAnEmptyGroup() {
+        Reference text = result(Sign.NOBODY_READS, new Subject.OfGroup("kitchen"));
+        OutputReader reader = new OutputReader(ToolCommand.parse("consumer-groups --describe"));
+
+        assertThat(reader.read("Consumer group 'kitchen' has no active members."))
+                .singleElement()
+                .matches(value -> ValueMeaning.isNamed(value, text));
+    }
+
+    @Test
+    void signsOfTheExplanationWaitForAnAnswerInTheOutput() {
+        List<Reference> texts = List.of(result(Sign.TOOK_OVER, new Subject.OfTopic("orders")));
+        StageAnswers open = new StageAnswers(List.of(), false, null, null, false, true);
+        StageOptions options =
+                new StageOptions(true, Set.of(), List.of(), List.of(), texts, null, open);
+
+        assertThat(options.references()).isEmpty();
     }
 
     @Test

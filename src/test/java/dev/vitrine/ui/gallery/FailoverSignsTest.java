@@ -199,7 +199,7 @@ final class FailoverSignsTest {
         script.partition("orders", 0, List.of(2, 3), 2);
 
         assertThat(signs(Sign.HANDOVER))
-                .containsExactly("handover-2 after a gap: broker 1 did not hand over");
+                .containsExactly("handover-2 no handover: nobody could write for a while");
         isNamed = false;
         assertThat(signs(Sign.HANDOVER)).isEmpty();
     }

@@ -242,6 +242,16 @@ final class ProducerSignsTest {
                 .contains("linger.ms=8000, batch.size=900", "2 sent, 2 stored");
     }
 
+    @Test
+    void largeBatchSaysHowMuchRoomItHas() {
+        shop(Map.of("linger.ms", "8000"));
+        send(3, 3, 3, 0);
+        assertThat(texts(Sign.LINGERING))
+                .singleElement()
+                .asString()
+                .containsPattern("room for \\d\\d more");
+    }
+
     private DrawnElement sign(Sign sign) {
         return draw(sign).elements().stream()
                 .filter(each -> each.value() instanceof SignMeaning it && it.sign() == sign)
