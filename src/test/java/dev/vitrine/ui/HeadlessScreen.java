@@ -31,7 +31,7 @@ public final class HeadlessScreen implements LauncherSessionListener {
         removeCopying();
     }
 
-    private static synchronized void removeCopying() {
+    static synchronized void removeCopying() {
         if (isDone) {
             return;
         }
