@@ -28,11 +28,17 @@ public record ShownLogs(
         implements LogPort {
     @Override
     public boolean isPast() {
-        return run() instanceof RecordedRun;
+        return shownRun() instanceof RecordedRun;
     }
 
     @Override
     public Object run() {
+        Object run = shownRun();
+        // Each moment has a RecordedRun of its own.
+        return run instanceof RecordedRun past ? past.recording() : run;
+    }
+
+    private Object shownRun() {
         return shown.get().<Object>map(RunData::run).orElse(this);
     }
 

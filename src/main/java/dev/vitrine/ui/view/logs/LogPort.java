@@ -16,7 +16,8 @@ public interface LogPort {
     /// Whether the past is shown. Then the recording answers, also for nodes that are down.
     boolean isPast();
 
-    /// The run that is shown. Records that were read from another run are invalid.
+    /// The run that is shown. Records that were read from another run are invalid. It stays the
+    /// same object as long as that run exists.
     default Object run() {
         return this;
     }

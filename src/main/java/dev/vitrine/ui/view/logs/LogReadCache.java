@@ -11,6 +11,7 @@ import dev.vitrine.workload.RecordFate;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -40,7 +41,10 @@ final class LogReadCache implements LogRecords {
     private final Map<Integer, Reading> byNode = new TreeMap<>();
     private Runnable onChange = () -> {};
     private @Nullable TopicPartition id;
-    private @Nullable Object run;
+
+    /// Weak, because a cache that is no longer used must not keep a finished run in memory.
+    private WeakReference<Object> run = new WeakReference<>(null);
+
     private boolean past;
 
     /// Grows with every read.
@@ -62,10 +66,10 @@ final class LogReadCache implements LogRecords {
 
     /// Clears the cache when another partition, another run, or its past is shown.
     void turnTo(@Nullable TopicPartition next) {
-        boolean isAnotherRun = !port.run().equals(run) || past != port.isPast();
+        boolean isAnotherRun = !port.run().equals(run.get()) || past != port.isPast();
         if (isAnotherRun || !Objects.equals(next, id)) {
             id = next;
-            run = port.run();
+            run = new WeakReference<>(port.run());
             past = port.isPast();
             byNode.clear();
             version++;

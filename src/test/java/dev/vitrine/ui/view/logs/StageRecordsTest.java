@@ -15,6 +15,7 @@ import dev.vitrine.workload.RecordId;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,7 @@ class StageRecordsTest {
     private final List<Integer> asked = new ArrayList<>();
     private boolean past;
     private long nanos;
+    private Object run = new Object();
     private final StageRecords records = new StageRecords(new Port(), () -> nanos);
 
     /// Answers at once, with the epoch 1 from offset 5 on node 2, and 0 elsewhere.
@@ -38,7 +40,7 @@ class StageRecordsTest {
 
         @Override
         public Object run() {
-            return "run";
+            return run;
         }
 
         @Override
@@ -152,5 +154,15 @@ class StageRecordsTest {
         assertThat(records.ask()).isFalse();
         assertThat(asked).hasSize(2);
         assertThat(records.version()).isGreaterThan(version);
+    }
+
+    @Test
+    void partitionThatIsNoLongerShownDoesNotKeepItsRunInMemory() {
+        records.isGap(log(1, 5), 0);
+        WeakReference<Object> finished = new WeakReference<>(run);
+        run = new Object();
+        System.gc();
+
+        assertThat(finished.refersTo(null)).isTrue();
     }
 }
