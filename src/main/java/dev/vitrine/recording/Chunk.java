@@ -45,8 +45,8 @@ final class Chunk<T> {
 
     /// Compresses the content. Nothing may be added afterwards.
     ///
-    /// @return the compressed size
-    int pack() {
+    /// @return the compressed bytes
+    byte[] pack() {
         List<T> all;
         synchronized (this) {
             all = items;
@@ -56,7 +56,7 @@ final class Chunk<T> {
             packed = () -> bytes;
             items = List.of();
         }
-        return bytes.length;
+        return bytes;
     }
 
     /// Moves the compressed bytes to a position in a file.
@@ -66,8 +66,10 @@ final class Chunk<T> {
             bytes = packed == null ? new byte[0] : packed.bytes();
         }
         into.write(bytes, at);
+        // The reader must not refer to the array, or that would stay in memory.
+        int length = bytes.length;
         synchronized (this) {
-            packed = () -> into.read(at, bytes.length);
+            packed = () -> into.read(at, length);
         }
     }
 

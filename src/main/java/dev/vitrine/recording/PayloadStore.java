@@ -190,7 +190,7 @@ final class PayloadStore implements AutoCloseable {
 
     private void pack(Sheet sheet) {
         Index index = Index.of(sheet.bodies.items());
-        int length = sheet.bodies.pack();
+        int length = sheet.bodies.pack().length;
         synchronized (file) {
             long from = nextPlace + length > bytesMax ? 0 : nextPlace;
             long to = from + length;

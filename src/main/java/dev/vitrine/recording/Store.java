@@ -22,7 +22,7 @@ final class Store implements AutoCloseable {
 
     /// Compresses and stores a chunk.
     void keep(Chunk<?> chunk) {
-        int bytes = chunk.pack();
+        int bytes = chunk.pack().length;
         synchronized (this) {
             inMemory.addLast(new Kept(chunk, bytes));
             memoryBytes += bytes;
