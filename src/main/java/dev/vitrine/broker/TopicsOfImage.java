@@ -10,14 +10,22 @@ import org.apache.kafka.common.Uuid;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The topics in the metadata that this node has replayed, as the group coordinator sees them.
 final class TopicsOfImage implements TopicCatalog {
     private final ClusterImage image;
+
+    /// The topics that were asked for at [#knownVersion]. The coordinator asks once for each
+    /// partition.
+    private final Map<String, Topic> known = new TreeMap<>();
+
+    private long knownVersion;
 
     TopicsOfImage(ClusterImage image) {
         this.image = image;
@@ -35,12 +43,17 @@ final class TopicsOfImage implements TopicCatalog {
 
     @Override
     public Optional<Topic> byName(String name) {
-        return image.topic(name).map(this::topic);
+        if (knownVersion != version()) {
+            knownVersion = version();
+            known.clear();
+        }
+        return Optional.ofNullable(
+                known.computeIfAbsent(name, _ -> image.topic(name).map(this::topic).orElse(null)));
     }
 
     @Override
     public Optional<Topic> byId(Uuid id) {
-        return image.topic(id).map(this::topic);
+        return image.topicName(id).flatMap(this::byName);
     }
 
     private Topic topic(TopicImage topic) {

@@ -5,6 +5,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.cause.CausesFold;
 import dev.vitrine.projection.cause.ChangeKey;
 import dev.vitrine.projection.cause.ChangeKey.Newest;
+import dev.vitrine.projection.metric.PartitionCounts.Counts;
 import dev.vitrine.projection.snapshot.ClientsFold;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.Copyable;
@@ -15,11 +16,7 @@ import dev.vitrine.projection.snapshot.Metrics.Second;
 import dev.vitrine.projection.snapshot.OpenRequests;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Snapshot.Controller;
-import dev.vitrine.projection.snapshot.Snapshot.GroupView;
-import dev.vitrine.projection.snapshot.Snapshot.Lag;
-import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
-import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.projection.snapshot.TopicsFold;
 import dev.vitrine.text.Message;
@@ -32,6 +29,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Kafka's metrics, computed from the events.
 ///
@@ -46,8 +45,6 @@ public final class MetricsFold implements Copyable {
     private static final Message LAST_SECOND = Message.of("in the last whole second");
     private static final Message LAST_MINUTE = Message.of("per second, over the last minute");
 
-    /// Kafka's metrics of partitions count these, too.
-
     private static final long MINUTE_MS = 60_000;
 
     /// How many changes of a kind are counted in a minute, at most.
@@ -55,7 +52,6 @@ public final class MetricsFold implements Copyable {
 
     private final TopicsFold topics;
     private final CausesFold causes;
-    private final SettingsFold settings;
     private final GroupsFold groups;
     private final PerSecondMetricsFold seconds = new PerSecondMetricsFold();
     private final OpenRequests open = new OpenRequests();
@@ -72,61 +68,64 @@ public final class MetricsFold implements Copyable {
     private long requests;
     private long requestsAtSecond;
     private long requestsPerSecond;
-    private boolean recount = true;
 
-    /// Whether settings were reported that [SettingsFold] gets with the next
+    /// Topics with reported settings that [SettingsFold] gets with the next
     /// [Event.MetadataApplied].
-    private boolean hasNewSettings;
+    private final Set<String> withNewSettings = new TreeSet<>();
 
     /// Whether partitions changed since [#note].
     private boolean hasChanges;
 
-    /// Of all topics, as Kafka's metrics count them.
-    private Counts counts = Counts.NONE;
+    private final PartitionCounts health;
 
-    /// Without internal topics, as charts and incidents count them.
-    private Counts ofUsers = Counts.NONE;
+    /// The values that [#view] was made from; null after [#changedBy] has changed.
+    private @Nullable Inputs viewed;
 
     private Metrics view = Metrics.EMPTY;
 
-    private record Counts(
-            int underReplicated,
-            int underMinIsr,
-            int offline,
-            int imbalanced,
-            int inSync,
-            int replicas) {
-        static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0);
-    }
+    /// All that the values of the strip depend on.
+    private record Inputs(
+            Counts counts,
+            boolean hasController,
+            long elected,
+            Rates rates,
+            @Nullable Second last,
+            long requestsPerSecond,
+            Map<String, Long> lags) {}
+
+    private record Rates(double shrinks, double expands, double elections, double unclean) {}
 
     public MetricsFold(
             TopicsFold topics, CausesFold causes, SettingsFold settings, GroupsFold groups) {
         this.topics = topics;
         this.causes = causes;
-        this.settings = settings;
+        this.health = new PartitionCounts(topics, settings);
         this.groups = groups;
     }
 
     public void apply(Event event, Controller controller, long nowMs) {
         if (seconds.isDue(nowMs)) {
             pass(nowMs);
-            note(controller, nowMs);
+            note(inputs(controller, nowMs, largestLags()));
         }
         switch (event) {
             case Event.PartitionChanged e -> changed(e);
-            case Event.TopicCreated _, Event.ConfigChanged _ -> hasNewSettings = true;
+            case Event.TopicCreated e -> withNewSettings.add(e.topic());
+            case Event.ConfigChanged _, Event.NodeConfigured _ ->
+                    withNewSettings.addAll(health.topics());
             // Now the causes and settings of the events just before it are known.
             case Event.MetadataApplied _ -> {
-                recount |= hasNewSettings;
-                hasNewSettings = false;
+                withNewSettings.forEach(health::recount);
+                withNewSettings.clear();
                 if (hasChanges) {
-                    note(controller, nowMs);
+                    // Without the lags: they cost a look at each partition, and have other causes.
+                    note(inputs(controller, nowMs, Map.of()));
                 }
             }
             case Event.TopicDeleted e -> {
                 String identity = TopicsFold.identity(e.topic(), e.topicId());
                 partitions.keySet().removeIf(id -> id.topic().equals(identity));
-                recount = true;
+                health.recount(e.topic());
             }
             case Event.RecordsAppended e -> {
                 if (!TopicsFold.isInternal(e.topic())
@@ -156,40 +155,40 @@ public final class MetricsFold implements Copyable {
 
     /// Ends the seconds that are over.
     void pass(long nowMs) {
-        count();
+        Counts ofUsers = health.ofUsers();
         boolean hadEvents =
                 seconds.pass(
                         nowMs,
                         new PerSecondMetricsFold.Gauges(
-                                ofUsers.underReplicated,
-                                ofUsers.offline,
-                                ofUsers.inSync,
-                                ofUsers.replicas,
+                                ofUsers.underReplicated(),
+                                ofUsers.offline(),
+                                ofUsers.inSync(),
+                                ofUsers.replicas(),
                                 groups.view()));
         requestsPerSecond = hadEvents ? requests - requestsAtSecond : 0;
         requestsAtSecond = requests;
     }
 
     /// Stores the values, and the changes that caused them.
-    private void note(Controller controller, long nowMs) {
+    private void note(Inputs now) {
         hasChanges = false;
-        count();
-        for (Valued each : values(controller, nowMs)) {
+        for (Valued each : values(now)) {
             Double was = before.put(each.name, each.value);
             if (was != null && was != each.value) {
                 changedBy.put(each.name, each.change);
+                viewed = null;
             }
         }
     }
 
     private void changed(Event.PartitionChanged now) {
+        health.recount(now.topic(), now.partition());
         TopicPartition id = new TopicPartition(topics.identity(now.topic()), now.partition());
         Event.PartitionChanged known = partitions.get(id);
         if (known != null && known.partitionEpoch() >= now.partitionEpoch()) {
             return;
         }
         partitions.put(id, now);
-        recount = true;
         hasChanges = true;
         if (known == null) {
             return;
@@ -223,59 +222,45 @@ public final class MetricsFold implements Copyable {
         return marks.size() * 1_000.0 / MINUTE_MS;
     }
 
-    private void count() {
-        if (!recount) {
-            return;
-        }
-        recount = false;
-        List<TopicView> all = topics.view();
-        counts = count(all);
-        ofUsers = count(all.stream().filter(topic -> !topic.internal()).toList());
-    }
-
-    private Counts count(List<TopicView> among) {
-        int underReplicated = 0;
-        int underMinIsr = 0;
-        int offline = 0;
-        int imbalanced = 0;
-        int inSync = 0;
-        int replicas = 0;
-        for (TopicView topic : among) {
-            for (PartitionView each : topic.partitions()) {
-                int minIsr = settings.minInSync(topic.name(), each.replicas().size());
-                underReplicated += each.isUnderReplicated() ? 1 : 0;
-                underMinIsr += each.isr().size() < minIsr ? 1 : 0;
-                offline += each.isOffline() ? 1 : 0;
-                imbalanced += each.leader() != each.preferredLeader() ? 1 : 0;
-                inSync += each.isr().size();
-                replicas += each.replicas().size();
-            }
-        }
-        return new Counts(underReplicated, underMinIsr, offline, imbalanced, inSync, replicas);
-    }
-
     /// Without internal topics.
     public int underReplicated() {
-        count();
-        return ofUsers.underReplicated;
+        return health.ofUsers().underReplicated();
     }
 
     /// Without internal topics.
     public int offline() {
-        count();
-        return ofUsers.offline;
+        return health.ofUsers().offline();
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
     public Metrics view(Controller controller, long nowMs) {
-        count();
-        List<Second> done = seconds.seconds();
-        List<Metric> strip =
-                values(controller, nowMs).stream().map(each -> each.metric(changedBy)).toList();
-        if (!strip.equals(view.now()) || done != view.seconds()) {
-            view = new Metrics(strip, done, seconds.spans());
+        Inputs now = inputs(controller, nowMs, largestLags());
+        if (!now.equals(viewed)) {
+            viewed = now;
+            List<Metric> strip = values(now).stream().map(each -> each.metric(changedBy)).toList();
+            Metrics next = new Metrics(strip, seconds.seconds(), seconds.spans());
+            view = next.equals(view) ? view : next;
         }
         return view;
+    }
+
+    private Map<String, Long> largestLags() {
+        return groups.largestLags(SnapshotLimits.CHARTED_GROUPS_MAX);
+    }
+
+    private Inputs inputs(Controller controller, long nowMs, Map<String, Long> lags) {
+        List<Second> done = seconds.seconds();
+        return new Inputs(
+                health.all(),
+                controller.isKnown(),
+                causes.newest(Newest.CONTROLLER),
+                new Rates(
+                        perSecond(shrinks, nowMs),
+                        perSecond(expands, nowMs),
+                        perSecond(elections, nowMs),
+                        perSecond(unclean, nowMs)),
+                done.isEmpty() ? null : done.getLast(),
+                requestsPerSecond,
+                lags);
     }
 
     /// A metric's current value, and the cause to use if the value has changed.
@@ -290,7 +275,7 @@ public final class MetricsFold implements Copyable {
         Metric metric(Map<String, Long> changedBy) {
             return new Metric(
                     name,
-                    mbean,
+                    mbean.replace("%s", name),
                     says,
                     value,
                     unit,
@@ -299,11 +284,10 @@ public final class MetricsFold implements Copyable {
         }
     }
 
-    private List<Valued> values(Controller controller, long nowMs) {
-        List<Second> done = seconds.seconds();
+    private List<Valued> values(Inputs now) {
+        Counts counts = now.counts;
         long metadata = causes.newest(Newest.PARTITION);
-        long elected = causes.newest(Newest.CONTROLLER);
-        Second last = done.isEmpty() ? null : done.getLast();
+        long elected = now.elected;
         List<Valued> strip = new ArrayList<>();
         add(
                 strip,
@@ -312,9 +296,9 @@ public final class MetricsFold implements Copyable {
                 Message.of(
                         "partitions with a replica that is not in sync, on all brokers, internal"
                                 + " topics included"),
-                counts.underReplicated,
+                counts.underReplicated(),
                 "",
-                severity(counts.underReplicated, Severity.WARNING),
+                severity(counts.underReplicated(), Severity.WARNING),
                 metadata);
         add(
                 strip,
@@ -323,32 +307,32 @@ public final class MetricsFold implements Copyable {
                 Message.of(
                         "partitions where acks=all fails: the ISR is smaller than"
                                 + " min.insync.replicas, internal topics included"),
-                counts.underMinIsr,
+                counts.underMinIsr(),
                 "",
-                severity(counts.underMinIsr, Severity.BAD),
+                severity(counts.underMinIsr(), Severity.BAD),
                 metadata);
         add(
                 strip,
                 "OfflinePartitionsCount",
                 CONTROLLER,
                 Message.of("partitions without a leader, internal topics included"),
-                counts.offline,
+                counts.offline(),
                 "",
-                severity(counts.offline, Severity.BAD),
+                severity(counts.offline(), Severity.BAD),
                 metadata);
         add(
                 strip,
                 "ActiveControllerCount",
                 CONTROLLER,
                 Message.of("the number of active controllers, which should be 1"),
-                controller.isKnown() ? 1 : 0,
+                now.hasController ? 1 : 0,
                 "",
                 // While a cluster starts, nothing counts as missing.
-                controller.isKnown() || elected == ClusterChange.UNKNOWN
+                now.hasController || elected == ClusterChange.UNKNOWN
                         ? Severity.PLAIN
                         : Severity.BAD,
                 elected);
-        rates(strip, nowMs);
+        rates(strip, now.rates);
         add(
                 strip,
                 "PreferredReplicaImbalanceCount",
@@ -356,22 +340,22 @@ public final class MetricsFold implements Copyable {
                 Message.of(
                         "partitions whose leader is not the preferred one, internal topics"
                                 + " included"),
-                counts.imbalanced,
+                counts.imbalanced(),
                 "",
                 Severity.PLAIN,
                 metadata);
-        flow(strip, last);
-        lag(strip);
+        flow(strip, now.last);
+        lag(strip, now.lags);
         return List.copyOf(strip);
     }
 
-    private void rates(List<Valued> strip, long nowMs) {
+    private void rates(List<Valued> strip, Rates rates) {
         add(
                 strip,
                 "IsrShrinksPerSec",
                 REPLICA,
                 Message.of("partitions that lost an in-sync replica %s", LAST_MINUTE),
-                perSecond(shrinks, nowMs),
+                rates.shrinks,
                 "/s",
                 Severity.PLAIN,
                 causes.newest(Newest.IN_SYNC_SET_SHRUNK));
@@ -380,7 +364,7 @@ public final class MetricsFold implements Copyable {
                 "IsrExpandsPerSec",
                 REPLICA,
                 Message.of("partitions that gained an in-sync replica %s", LAST_MINUTE),
-                perSecond(expands, nowMs),
+                rates.expands,
                 "/s",
                 Severity.PLAIN,
                 causes.newest(Newest.IN_SYNC_SET_GREW));
@@ -389,11 +373,11 @@ public final class MetricsFold implements Copyable {
                 "LeaderElectionRateAndTimeMs",
                 STATS,
                 Message.of("partitions that got another leader %s", LAST_MINUTE),
-                perSecond(elections, nowMs),
+                rates.elections,
                 "/s",
                 Severity.PLAIN,
                 causes.newest(Newest.PARTITION_LEADER));
-        double uncleanly = perSecond(unclean, nowMs);
+        double uncleanly = rates.unclean;
         add(
                 strip,
                 "UncleanLeaderElectionsPerSec",
@@ -465,23 +449,19 @@ public final class MetricsFold implements Copyable {
                 ClusterChange.UNKNOWN);
     }
 
-    private void lag(List<Valued> strip) {
-        int shown = 0;
-        for (GroupView group : groups.view()) {
-            if (shown++ == SnapshotLimits.CHARTED_GROUPS_MAX) {
-                return;
-            }
-            long most = group.lags().stream().mapToLong(Lag::lag).max().orElse(-1);
+    private void lag(List<Valued> strip, Map<String, Long> lags) {
+        for (Map.Entry<String, Long> most : lags.entrySet()) {
+            String group = most.getKey();
             add(
                     strip,
-                    "records-lag-max " + group.name(),
+                    "records-lag-max " + group,
                     "kafka.consumer:type=consumer-fetch-manager-metrics,client-id=*"
                             + " records-lag-max",
-                    Message.of("the largest lag of group %s in one partition", group.name()),
-                    (double) most,
+                    Message.of("the largest lag of group %s in one partition", group),
+                    (double) most.getValue(),
                     "",
                     Severity.PLAIN,
-                    causes.newest(new ChangeKey.GroupChanged(group.name())));
+                    causes.newest(new ChangeKey.GroupChanged(group)));
         }
     }
 
@@ -494,7 +474,7 @@ public final class MetricsFold implements Copyable {
             String unit,
             Severity severity,
             long change) {
-        strip.add(new Valued(name, mbean.formatted(name), says, value, unit, severity, change));
+        strip.add(new Valued(name, mbean, says, value, unit, severity, change));
     }
 
     private static Severity severity(int count, Severity otherwise) {

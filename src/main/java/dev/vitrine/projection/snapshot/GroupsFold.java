@@ -362,6 +362,30 @@ public final class GroupsFold implements Copyable {
         return groups.values().stream().map(this::view).toList();
     }
 
+    /// The largest lag in one partition, for the first groups by name.
+    public Map<String, Long> largestLags(int groupsMax) {
+        Map<String, Long> largest = new TreeMap<>();
+        groups.values().stream()
+                .limit(groupsMax)
+                .forEach(group -> largest.put(group.name, largestLag(group)));
+        return largest;
+    }
+
+    private long largestLag(Group group) {
+        long largest = Lag.UNKNOWN;
+        for (Map.Entry<TopicPartition, Long> each : group.committed.entrySet()) {
+            PartitionView partition = topics.partition(each.getKey());
+            if (partition != null) {
+                largest = Math.max(largest, lag(partition.highWatermark(), each.getValue()));
+            }
+        }
+        return largest;
+    }
+
+    private static long lag(long end, long committed) {
+        return committed == Lag.UNKNOWN ? Lag.UNKNOWN : Math.max(0, end - committed);
+    }
+
     private GroupView view(Group group) {
         Event.GroupChanged lastChange = group.lastChange;
         GroupStep step = group.step;
@@ -400,7 +424,7 @@ public final class GroupsFold implements Copyable {
             if (partition != null) {
                 long end = partition.highWatermark();
                 long committed = group.committed.getOrDefault(id, Lag.UNKNOWN);
-                long lag = committed == Lag.UNKNOWN ? Lag.UNKNOWN : Math.max(0, end - committed);
+                long lag = lag(end, committed);
                 lags.add(new Lag(id, committed, end, lag, owners.getOrDefault(id, "")));
             }
         }

@@ -855,7 +855,14 @@ public record Snapshot(
         if (found == null) {
             return null;
         }
-        return first(found.partitions(), view -> view.id().partition() == partition);
+        List<PartitionView> all = found.partitions();
+        // Its number is its index, unless earlier ones are missing.
+        if (partition >= 0
+                && partition < all.size()
+                && all.get(partition).id().partition() == partition) {
+            return all.get(partition);
+        }
+        return first(all, view -> view.id().partition() == partition);
     }
 
     public @Nullable ClientView client(String name) {

@@ -445,7 +445,7 @@ public final class TopicsFold implements Copyable {
         }
     }
 
-    @Nullable PartitionView partition(TopicPartition id) {
+    public @Nullable PartitionView partition(TopicPartition id) {
         Topic topic = topics.get(id.topic());
         PartitionFold partition = topic == null ? null : topic.partitions.get(id.partition());
         return partition == null ? null : partition.view();
