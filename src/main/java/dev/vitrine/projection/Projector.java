@@ -58,6 +58,7 @@ public final class Projector implements Copyable {
     private @Nullable Refusal newestRefusal;
     private long atMs;
     private long events;
+    private boolean isInOrder = true;
 
     public void apply(Event emitted) {
         events++;
@@ -74,6 +75,9 @@ public final class Projector implements Copyable {
         uses.timePassed(atMs);
         diagnostics.apply(event, nodes.controller(), atMs);
         messages.timePassed(atMs);
+        if (!isInOrder) {
+            messages.someAreMissing(atMs);
+        }
     }
 
     private void fold(Event event) {
@@ -277,6 +281,7 @@ public final class Projector implements Copyable {
     /// Sets whether the next events are complete and in their true order. Only then are invariants
     /// checked.
     public void inOrder(boolean now) {
+        isInOrder = now;
         diagnostics.inOrder(now);
     }
 

@@ -162,6 +162,11 @@ public final class MessagesFold implements Copyable {
         return timeline;
     }
 
+    /// The reader of the events was behind, and did not get all requests.
+    public void someAreMissing(long nowMs) {
+        ofClients.sampledUntilMs = nowMs + Lane.SECOND_MS;
+    }
+
     /// Whether, within the last second, a client's request was dropped before it was a second old.
     public boolean isSampled(long nowMs) {
         return nowMs <= ofClients.sampledUntilMs;
