@@ -180,7 +180,7 @@ final class BrokerRole implements IsrPort {
         TopicCreation creation =
                 new TopicCreation(metadata, config.brokers(), forwarding, env.clock(), events);
         List<Handler> handlers = new ArrayList<>();
-        handlers.add(new ProduceApi(metadata, replicas, verification));
+        handlers.add(new ProduceApi(metadata, replicas, env.storage(), verification));
         handlers.add(new FetchApi(metadata, replicas, env));
         handlers.add(new ListOffsetsApi(metadata, replicas));
         handlers.add(new OffsetForLeaderEpochApi(metadata, replicas));

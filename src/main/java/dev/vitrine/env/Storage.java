@@ -37,6 +37,12 @@ public interface Storage {
     /// The current size and free space of the disk.
     Space space();
 
+    /// Whether the cluster's logs have reached their limit. Writes still work, but brokers take no
+    /// more records from producers.
+    default boolean isOverQuota() {
+        return false;
+    }
+
     record Space(long totalBytes, long usableBytes) {}
 
     interface File extends AutoCloseable {

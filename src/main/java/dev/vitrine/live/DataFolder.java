@@ -38,6 +38,7 @@ final class DataFolder implements AutoCloseable {
     private final FolderLock lock;
     private final boolean temporary;
     private final FileStorage storage;
+    private final DiskQuota quota;
     private final List<String> notices = new ArrayList<>();
     private String clusterId = "";
     private List<Role> roles = List.of();
@@ -46,6 +47,8 @@ final class DataFolder implements AutoCloseable {
         this.root = root;
         this.lock = lock;
         this.temporary = temporary;
+        this.quota =
+                temporary ? new DiskQuota(DiskQuota.TEMPORARY_BYTES_MAX) : DiskQuota.unlimited();
         this.storage = new FileStorage(root, !temporary, new LogTap());
     }
 
@@ -279,7 +282,7 @@ final class DataFolder implements AutoCloseable {
             } else if (!Files.isWritable(folder)) {
                 throw cannotWrite(folder, new AccessDeniedException(folder.toString()));
             }
-            FileStorage disk = new FileStorage(folder, !temporary, tap);
+            FileStorage disk = new FileStorage(folder, !temporary, tap, quota);
             Optional<ByteBuffer> stored = disk.readWhole(META);
             if (stored.isEmpty()) {
                 claim(disk, nodeId);

@@ -39,6 +39,7 @@ final class FileStorage implements Storage {
     private final Path root;
     private final boolean outlivesProcess;
     private final LogTap tap;
+    private final DiskQuota quota;
 
     /// Faults: how long a write takes, and whether the disk is full.
     private volatile int slowMs;
@@ -58,11 +59,20 @@ final class FileStorage implements Storage {
 
         /// Whether the folder's entry of the file still needs an fsync.
         boolean nameIsNew;
+
+        /// A deleted file may still be open, but no longer counts for the quota.
+        boolean isDeleted;
     }
 
     /// @param root an existing folder
     /// @param tap gets a copy of what is written to logs
     FileStorage(Path root, boolean outlivesProcess, LogTap tap) {
+        this(root, outlivesProcess, tap, DiskQuota.unlimited());
+    }
+
+    /// @param quota counts the files that were opened
+    FileStorage(Path root, boolean outlivesProcess, LogTap tap, DiskQuota quota) {
+        this.quota = quota;
         this.root = root;
         this.outlivesProcess = outlivesProcess;
         this.tap = tap;
@@ -94,7 +104,7 @@ final class FileStorage implements Storage {
                                 found.nameIsNew = isNew;
                                 return found;
                             });
-            flushed.size = size;
+            resize(flushed, size);
             return new OpenFile(at, channel, flushed, log);
         } catch (IOException e) {
             throw FileErrors.rejected("open", at, e);
@@ -159,7 +169,7 @@ final class FileStorage implements Storage {
         }
         Flushed flushed = files.get(path);
         if (flushed != null) {
-            flushed.size = size;
+            resize(flushed, size);
             flushed.flushedBytes = size;
             flushed.nameIsNew = false;
         }
@@ -179,9 +189,7 @@ final class FileStorage implements Storage {
         } catch (IOException e) {
             throw FileErrors.rejected("rename", source, e);
         }
-        for (String path : pathsIn(to)) {
-            files.remove(path);
-        }
+        pathsIn(to).forEach(this::forget);
         for (String path : pathsIn(from)) {
             Flushed moved = files.remove(path);
             if (moved != null) {
@@ -199,7 +207,7 @@ final class FileStorage implements Storage {
         } catch (IOException e) {
             throw FileErrors.rejected("delete", at, e);
         }
-        pathsIn(path).forEach(files::remove);
+        pathsIn(path).forEach(this::forget);
     }
 
     @Override
@@ -214,6 +222,26 @@ final class FileStorage implements Storage {
             return new Space(store.getTotalSpace(), full ? 0 : store.getUsableSpace());
         } catch (IOException e) {
             throw FileErrors.rejected("ask for the space of", root, e);
+        }
+    }
+
+    @Override
+    public boolean isOverQuota() {
+        return quota.isUsedUp();
+    }
+
+    private void resize(Flushed file, long size) {
+        if (!file.isDeleted) {
+            quota.add(size - file.size);
+        }
+        file.size = size;
+    }
+
+    private void forget(String path) {
+        Flushed file = files.remove(path);
+        if (file != null) {
+            file.isDeleted = true;
+            quota.add(-file.size);
         }
     }
 
@@ -274,7 +302,7 @@ final class FileStorage implements Storage {
         files.forEach((path, flushed) -> {
             if (flushed.size > flushed.flushedBytes) {
                 cut(resolve(path), flushed.flushedBytes);
-                flushed.size = flushed.flushedBytes;
+                resize(flushed, flushed.flushedBytes);
             }
         });
     }
@@ -378,7 +406,7 @@ final class FileStorage implements Storage {
             } catch (IOException e) {
                 throw FileErrors.rejected("write to", path, e);
             }
-            flushed.size += written.remaining();
+            resize(flushed, flushed.size + written.remaining());
             if (log != null) {
                 tap.appended(log, written);
             }
@@ -411,7 +439,7 @@ final class FileStorage implements Storage {
             } catch (IOException e) {
                 throw FileErrors.rejected("cut", path, e);
             }
-            flushed.size = size;
+            resize(flushed, size);
             flushed.flushedBytes = Math.min(flushed.flushedBytes, size);
         }
 

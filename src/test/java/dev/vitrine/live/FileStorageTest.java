@@ -37,6 +37,30 @@ class FileStorageTest {
     }
 
     @Test
+    void nodesShareAQuotaThatCuttingAndDeletingFree(@TempDir Path otherRoot) {
+        DiskQuota quota = new DiskQuota(10);
+        FileStorage one = new FileStorage(root, false, new LogTap(), quota);
+        FileStorage other = new FileStorage(otherRoot, false, new LogTap(), quota);
+        for (FileStorage each : new FileStorage[] {one, other}) {
+            assertThat(each.isOverQuota()).isFalse();
+            try (Storage.File file = each.open("orders-0/0.log")) {
+                file.append(bytes("hello"));
+            }
+        }
+        assertThat(one.isOverQuota()).isTrue();
+
+        try (Storage.File file = one.open("orders-0/0.log")) {
+            file.truncate(4);
+            assertThat(other.isOverQuota()).isFalse();
+            file.append(bytes("o!"));
+        }
+        one.rename("orders-0", "deleted");
+        assertThat(other.isOverQuota()).isTrue();
+        one.delete("deleted");
+        assertThat(other.isOverQuota()).isFalse();
+    }
+
+    @Test
     void bytesAreAppendedReadAndCut() {
         try (Storage.File file = storage.open("orders-0/0.log")) {
             file.append(bytes("hello "));

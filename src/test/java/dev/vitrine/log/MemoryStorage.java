@@ -18,6 +18,8 @@ import java.util.random.RandomGenerator;
 /// A disk in memory, which can lose its power: then of every file, what was not flushed may be
 /// gone, zeroed or garbage, piece by piece.
 public final class MemoryStorage implements Storage {
+    public boolean isOverQuota;
+
     private final SortedMap<String, Data> files = new TreeMap<>();
 
     /// How many times something was read from an open file.
@@ -264,5 +266,10 @@ public final class MemoryStorage implements Storage {
         public void close() {
             open.remove(this);
         }
+    }
+
+    @Override
+    public boolean isOverQuota() {
+        return isOverQuota;
     }
 }

@@ -1,6 +1,7 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.controller.BrokerRegistration;
+import dev.vitrine.env.Storage;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.ProduceResult;
 import dev.vitrine.replica.Replicas;
@@ -45,19 +46,33 @@ import java.util.function.Consumer;
 ///   request is rejected with TRANSACTIONAL_ID_AUTHORIZATION_FAILED, as in Kafka.
 /// - From version 12 on the first batch of a transaction adds the partition to it. Before, the
 ///   producer must have added it with AddPartitionsToTxn.
+/// - Unlike Kafka, a temporary cluster limits the size of its logs. Beyond that: POLICY_VIOLATION.
 public final class ProduceApi implements Handler {
     private static final short ZSTD_VERSION_MIN = 7;
     private static final short LEADER_HINT_VERSION_MIN = 10;
 
     private static final short TOPIC_ID_VERSION_MIN = 13;
 
+    private static final ProduceResult OVER_QUOTA =
+            new ProduceResult(
+                    Errors.POLICY_VIOLATION,
+                    -1,
+                    -1,
+                    -1,
+                    List.of(),
+                    "The logs of this temporary cluster are full. Delete a topic, or start Vitrine"
+                            + " with --data.");
+
     private final MetadataView metadata;
     private final Replicas replicas;
+    private final Storage storage;
     private final TransactionalBatchCheck transactionCheck;
 
-    public ProduceApi(MetadataView metadata, Replicas replicas, Verification verification) {
+    public ProduceApi(
+            MetadataView metadata, Replicas replicas, Storage storage, Verification verification) {
         this.metadata = metadata;
         this.replicas = replicas;
+        this.storage = storage;
         this.transactionCheck =
                 new TransactionalBatchCheck(new TransactionCheck(metadata, verification));
     }
@@ -192,6 +207,8 @@ public final class ProduceApi implements Handler {
             answer.fill(slot, ProduceResult.rejected(Errors.INVALID_TOPIC_EXCEPTION));
         } else if (partition == null) {
             answer.fill(slot, ProduceResult.rejected(Errors.NOT_LEADER_OR_FOLLOWER));
+        } else if (storage.isOverQuota()) {
+            answer.fill(slot, OVER_QUOTA);
         } else {
             answer.await();
             Consumer<ProduceResult> done =

@@ -81,6 +81,10 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
             case CORRUPT_MESSAGE -> Message.of("a batch for topic %s is damaged", topics());
             case UNSUPPORTED_COMPRESSION_TYPE ->
                     Message.of("compression.type=zstd needs a newer version of the protocol");
+            case POLICY_VIOLATION ->
+                    Message.of(
+                            "the logs of this temporary cluster are full; delete a topic, or start"
+                                    + " Vitrine with --data");
             case INVALID_REQUIRED_ACKS -> Message.of("its acks must be 0, 1 or all");
             default -> Message.EMPTY;
         };

@@ -47,12 +47,25 @@ final class ProduceApiTest {
                 new ProduceApi(
                         broker.metadata,
                         broker.replicas,
+                        broker.disk,
                         (claim, partition, adds, done) -> {
                             added = adds;
                             questions.add(done);
                         }));
         broker.topic("a", 1);
         broker.topic("b", 1, 2);
+    }
+
+    @Test
+    void recordsAreRefusedWhileTheLogsAreOverTheirQuota() {
+        broker.disk.isOverQuota = true;
+        ProduceResponseData answer = ask(request(to("a", records("x"))));
+        assertThat(errorOf(answer)).isEqualTo(Errors.POLICY_VIOLATION.code());
+        assertThat(only(answer).errorMessage()).contains("Delete a topic");
+        assertThat(broker.partition("a").log().logEndOffset()).isZero();
+
+        broker.disk.isOverQuota = false;
+        assertThat(errorOf(ask(request(to("a", records("x")))))).isZero();
     }
 
     @Test

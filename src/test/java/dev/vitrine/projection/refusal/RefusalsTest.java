@@ -80,6 +80,7 @@ class RefusalsTest {
                     Produce | own | MESSAGE_TOO_LARGE | topic own is larger than max.message.bytes=500
                     Produce | text | RECORD_LIST_TOO_LARGE | segment.bytes=1073741824
                     Produce | own | NOT_ENOUGH_REPLICAS | own-0 has 1 in-sync replica, but acks=all needs min.insync.replicas=2
+                    Produce | text | POLICY_VIOLATION | delete a topic, or start Vitrine with --data
                     Produce | own | INVALID_RECORD | each record needs a key
                     Produce | text | INVALID_RECORD | older than version 2
                     CreateTopics | new | INVALID_REPLICATION_FACTOR | from 1 to 1, the number of brokers (--brokers)
