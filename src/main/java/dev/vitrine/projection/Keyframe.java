@@ -3,6 +3,8 @@ package dev.vitrine.projection;
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.snapshot.Copyable;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +16,9 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
 /// A saved state of a fold. The fold can continue from it any number of times.
 ///
@@ -23,26 +28,43 @@ import java.util.List;
 public final class Keyframe<F extends Copyable> {
     private static final String JDK_LISTS = "java.util.ImmutableCollections$";
 
+    /// An estimate for a shared object with its texts and lists.
+    private static final int SHARED_BYTES = 100;
+
+    /// Compressed.
     private final byte[] bytes;
+
+    private final long copiedBytes;
     private final List<Object> shared;
 
-    private Keyframe(byte[] bytes, List<Object> shared) {
+    private Keyframe(byte[] bytes, long copiedBytes, List<Object> shared) {
         this.bytes = bytes;
+        this.copiedBytes = copiedBytes;
         this.shared = shared;
     }
 
-    /// Its size in bytes, without the shared objects.
-    public int size() {
-        return bytes.length;
+    /// About how many bytes of memory it holds. Shared objects count, because the fold soon drops
+    /// most of them.
+    public long size() {
+        return bytes.length + (long) SHARED_BYTES * shared.size();
+    }
+
+    /// The size of the copy before compression.
+    public long copiedBytes() {
+        return copiedBytes;
     }
 
     /// Copies a fold. Nobody may use it meanwhile.
     public static <F extends Copyable> Keyframe<F> of(F fold) {
-        try (ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-                Writer writer = new Writer(bytes)) {
-            writer.writeObject(fold);
-            writer.flush();
-            return new Keyframe<>(bytes.toByteArray(), List.copyOf(writer.shared));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Deflater deflater = new Deflater(Deflater.BEST_SPEED)) {
+            Writer writer =
+                    new Writer(new BufferedOutputStream(new DeflaterOutputStream(bytes, deflater)));
+            try (writer) {
+                writer.writeObject(fold);
+            }
+            return new Keyframe<>(
+                    bytes.toByteArray(), deflater.getBytesRead(), List.copyOf(writer.shared));
         } catch (IOException e) {
             throw new IllegalStateException("every part of a fold is State", e);
         }
@@ -51,7 +73,8 @@ public final class Keyframe<F extends Copyable> {
     /// A new copy of the saved fold.
     @SuppressWarnings("unchecked") // What was written is an F.
     public F restore() {
-        try (Reader reader = new Reader(new ByteArrayInputStream(bytes), shared)) {
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(bytes));
+                Reader reader = new Reader(new BufferedInputStream(in), shared)) {
             return (F) reader.readObject();
         } catch (IOException | ClassNotFoundException e) {
             throw new IllegalStateException("what was written here is read here", e);

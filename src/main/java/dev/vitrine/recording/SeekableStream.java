@@ -30,6 +30,9 @@ final class SeekableStream<T, F extends Copyable> {
     /// Chunks that stay uncompressed after they were read.
     private static final int UNPACKED_MAX = 4;
 
+    /// Bytes of state that keyframes may copy for each item. So a large state is copied less often.
+    private static final int COPIED_BYTES_PER_ITEM_MAX = 256;
+
     /// The kind of item.
     interface Kind<T, F> {
         JsonLines<T> lines();
@@ -106,9 +109,6 @@ final class SeekableStream<T, F extends Copyable> {
             packer.run(() -> {
                 fold(done);
                 store.keep(done.chunk);
-                if (done.first == 0) {
-                    warmUp();
-                }
             });
         }
     }
@@ -151,19 +151,13 @@ final class SeekableStream<T, F extends Copyable> {
         Keyframe<F> keyframe = Keyframe.of(folded);
         synchronized (this) {
             keyframes.put(number, keyframe);
+            while (keyframe.copiedBytes() > keyframeEvery * COPIED_BYTES_PER_ITEM_MAX) {
+                keyframeEvery *= 2;
+            }
             while (keyframes.size() > 1 && areTooMany()) {
                 keyframeEvery *= 2;
                 keyframes.keySet().removeIf(at -> at % keyframeEvery != 0);
             }
-        }
-    }
-
-    /// Restores two points once in the background, because the first time is slow until the code is
-    /// compiled. It only uses items that are known to be valid.
-    private void warmUp() {
-        if (!isInvalid) {
-            at(Math.min(CHUNK_ITEMS, pointAt(lastMs())), fold -> fold);
-            at(CHUNK_ITEMS / 2, fold -> fold);
         }
     }
 

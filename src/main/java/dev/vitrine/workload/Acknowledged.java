@@ -2,6 +2,9 @@ package dev.vitrine.workload;
 
 import dev.vitrine.projection.snapshot.Copyable;
 
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -11,7 +14,7 @@ import java.util.function.Predicate;
 /// The acknowledged records of a partition, in the order of their acknowledgements. Not
 /// thread-safe.
 final class Acknowledged implements Copyable {
-    private final Deque<RecordId> inOrder = new ArrayDeque<>();
+    private transient Deque<RecordId> inOrder = new ArrayDeque<>();
     private long until;
 
     void add(RecordId id) {
@@ -40,5 +43,16 @@ final class Acknowledged implements Copyable {
     /// How many records were ever added.
     long until() {
         return until;
+    }
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+        out.defaultWriteObject();
+        new LedgerRows.Writer(out).ids(inOrder);
+    }
+
+    private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+        in.defaultReadObject();
+        inOrder = new ArrayDeque<>();
+        new LedgerRows.Reader(in).ids(inOrder::add);
     }
 }

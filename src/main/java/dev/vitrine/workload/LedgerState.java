@@ -10,6 +10,9 @@ import dev.vitrine.workload.Ledger.Report;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +34,7 @@ public final class LedgerState implements Copyable {
     private String run = "";
 
     /// Oldest first, at most [Ledger#RECORDS_MAX].
-    private final LinkedHashMap<RecordId, RecordFate> fates = new LinkedHashMap<>();
+    private transient LinkedHashMap<RecordId, RecordFate> fates = new LinkedHashMap<>();
 
     private final Map<String, Long> lastNumbers = new HashMap<>();
     private final Map<String, ProducerTotals> totals = new TreeMap<>();
@@ -47,14 +50,27 @@ public final class LedgerState implements Copyable {
     private final Map<Line, Long> newest = new HashMap<>();
 
     private static final class Reads implements Copyable {
-        final ArrayDeque<Read> inOrder = new ArrayDeque<>();
-        final Map<RecordId, Integer> times = new HashMap<>();
+        transient ArrayDeque<Read> inOrder = new ArrayDeque<>();
+        transient Map<RecordId, Integer> times = new HashMap<>();
         long records;
         long duplicates;
         long foreign;
         long passedOver;
         long late;
         long lateOfKey;
+
+        private void writeObject(ObjectOutputStream out) throws IOException {
+            out.defaultWriteObject();
+            new LedgerRows.Writer(out).reads(inOrder);
+        }
+
+        private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+            in.defaultReadObject();
+            inOrder = new ArrayDeque<>();
+            times = new HashMap<>();
+            new LedgerRows.Reader(in).reads(inOrder::add);
+            inOrder.forEach(read -> times.merge(read.id(), 1, Integer::sum));
+        }
     }
 
     /// Identifies a sequence of records: from a producer, with one key or all, as read by a group
@@ -139,7 +155,7 @@ public final class LedgerState implements Copyable {
                     entry.offset() >= 0
                             && commitsOf(fate.topic(), entry.partition())
                                     .acknowledged(id, entry.offset());
-            acknowledgedOf(fate.topic(), entry.partition()).add(id);
+            acknowledgedOf(fate.topic(), entry.partition()).add(fate.id());
             RecordFate now = fate.acknowledged(entry.partition(), entry.offset());
             replace(fate, committed ? now.withCommitted() : now);
         }
@@ -186,13 +202,14 @@ public final class LedgerState implements Copyable {
             mine.foreign++;
             return;
         }
-        if (mine.times.merge(id, 1, Integer::sum) > 1) {
+        // The entry's id is equal, but keeping it too would take twice the memory.
+        if (mine.times.merge(fate.id(), 1, Integer::sum) > 1) {
             mine.duplicates++;
         } else {
             mine.late += isLate(new Line(whose, id.producer(), true, null), id) ? 1 : 0;
             mine.lateOfKey += isLateOfKey ? 1 : 0;
         }
-        mine.inOrder.add(new Read(id, entry.topic(), entry.partition(), entry.offset()));
+        mine.inOrder.add(new Read(fate.id(), entry.topic(), entry.partition(), entry.offset()));
         if (mine.inOrder.size() > Ledger.READS_MAX) {
             mine.times.computeIfPresent(
                     mine.inOrder.removeFirst().id(), (_, times) -> times == 1 ? null : times - 1);
@@ -316,5 +333,16 @@ public final class LedgerState implements Copyable {
                 report(),
                 Collections.unmodifiableMap(new LinkedHashMap<>(fates)),
                 Collections.unmodifiableMap(now));
+    }
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+        out.defaultWriteObject();
+        new LedgerRows.Writer(out).fates(fates.values());
+    }
+
+    private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+        in.defaultReadObject();
+        fates = new LinkedHashMap<>();
+        new LedgerRows.Reader(in).fates(fate -> fates.put(fate.id(), fate));
     }
 }

@@ -24,7 +24,7 @@ final class KeyframeTest extends EventsByHand {
     }
 
     @Test
-    void immutablePartsAreSharedAndOnlyTheOthersCountForItsSize() {
+    void immutablePartsAreShared() {
         Snapshot saved = projector.snapshot();
         Keyframe<Projector> keyframe = Keyframe.of(projector);
 
