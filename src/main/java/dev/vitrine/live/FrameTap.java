@@ -19,8 +19,33 @@ final class FrameTap {
 
     private static final int CORRELATION_ID_AT = 4;
 
-    private final ArrayDeque<Frame> frames = new ArrayDeque<>();
-    private int bytes;
+    /// A frame whose bytes are in the ring.
+    private record Kept(
+            int node,
+            long connection,
+            int correlationId,
+            boolean isAnswer,
+            long atMs,
+            int length,
+            long position,
+            int keptBytes) {
+        Frame read(ByteRing from) {
+            return new Frame(
+                    node,
+                    connection,
+                    correlationId,
+                    isAnswer,
+                    atMs,
+                    length,
+                    from.read(position, keptBytes));
+        }
+    }
+
+    private final ArrayDeque<Kept> frames = new ArrayDeque<>();
+
+    /// With an array for each frame, each garbage collection under load would copy them all.
+    private ByteRing bytes = new ByteRing();
+
     private Consumer<CapturedBytes> reader = frame -> {};
     private volatile boolean on;
 
@@ -29,7 +54,7 @@ final class FrameTap {
         if (!on) {
             synchronized (frames) {
                 frames.clear();
-                bytes = 0;
+                bytes = new ByteRing();
             }
         }
     }
@@ -38,7 +63,7 @@ final class FrameTap {
     void open(Consumer<CapturedBytes> taker) {
         synchronized (frames) {
             reader = taker;
-            frames.forEach(taker);
+            frames.forEach(each -> taker.accept(each.read(bytes)));
         }
     }
 
@@ -88,12 +113,20 @@ final class FrameTap {
         Frame kept =
                 new Frame(node, connection, correlationId, isAnswer, atMs, frame.remaining(), copy);
         synchronized (frames) {
-            frames.addLast(kept);
-            bytes += copy.length;
-            while (frames.size() > RequestResponse.FRAMES_MAX
-                    || bytes > RequestResponse.BYTES_MAX) {
-                bytes -= frames.removeFirst().bytes().length;
+            while (frames.size() == RequestResponse.FRAMES_MAX
+                    || bytes.size() + copy.length > RequestResponse.BYTES_MAX) {
+                bytes.removeOldest(frames.removeFirst().keptBytes);
             }
+            frames.addLast(
+                    new Kept(
+                            node,
+                            connection,
+                            correlationId,
+                            isAnswer,
+                            atMs,
+                            kept.length(),
+                            bytes.add(copy),
+                            copy.length));
             reader.accept(kept);
         }
     }
@@ -102,11 +135,13 @@ final class FrameTap {
     RequestResponse find(int node, long connection, int correlationId) {
         RequestResponse found = RequestResponse.FORGOTTEN;
         synchronized (frames) {
-            Iterator<Frame> newestFirst = frames.descendingIterator();
+            Iterator<Kept> newestFirst = frames.descendingIterator();
             while (newestFirst.hasNext() && found.request() == null) {
-                Frame frame = newestFirst.next();
-                if (frame.isOf(node, connection, correlationId)) {
-                    found = found.with(frame);
+                Kept frame = newestFirst.next();
+                if (frame.correlationId == correlationId
+                        && frame.connection == connection
+                        && frame.node == node) {
+                    found = found.with(frame.read(bytes));
                 }
             }
         }
