@@ -1008,6 +1008,9 @@
         <lint.early.skip>true</lint.early.skip>
         <bench>dev.vitrine.ui.FrameBench</bench>
         <situations>idle,everyday,seek,dense,sides</situations>
+        <load>burst 100000 1000</load>
+        <!-- One option for the JVM, or @FILE. This one changes nothing. -->
+        <options>-Xshare:auto</options>
       </properties>
       <build>
         <defaultGoal>test-compile exec:exec@frames</defaultGoal>
@@ -1031,6 +1034,8 @@
                     <argument>--enable-native-access=ALL-UNNAMED</argument>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
                     <argument>-Dsituations=${situations}</argument>
+                    <argument>-Dload=${load}</argument>
+                    <argument>${options}</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>${bench}</argument>
