@@ -11,11 +11,25 @@ final class KafkaJvm {
     private static final Path JARS =
             Path.of(System.getProperty("conformance.jars", "target/kafka"));
 
+    /// Starts in a third of the time, and three brokers fit into a small machine.
+    static final List<String> SMALL =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx400m");
+
+    /// The heap and the collector that `kafka-server-start.sh` chooses.
+    static final List<String> PRODUCTION =
+            List.of(
+                    "-Xms1G",
+                    "-Xmx1G",
+                    "-XX:+UseG1GC",
+                    "-XX:MaxGCPauseMillis=20",
+                    "-XX:InitiatingHeapOccupancyPercent=35",
+                    "-XX:+ExplicitGCInvokesConcurrent");
+
     private KafkaJvm() {}
 
     /// A class of the server's. Its log says what goes wrong.
-    static ProcessBuilder server(String mainClass, String... arguments) {
-        return jvm("server", List.of(logLevel("warn")), mainClass, List.of(arguments));
+    static ProcessBuilder server(List<String> tuning, String mainClass, String... arguments) {
+        return jvm("server", tuning, List.of(logLevel("warn")), mainClass, List.of(arguments));
     }
 
     /// A command-line tool, which says on its output what it has to say.
@@ -24,6 +38,7 @@ final class KafkaJvm {
     static ProcessBuilder tool(Path classes, String mainClass, List<String> arguments) {
         return jvm(
                 "tools",
+                SMALL,
                 List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + classes, logLevel("off")),
                 mainClass,
                 arguments);
@@ -33,6 +48,7 @@ final class KafkaJvm {
     static ProcessBuilder archiving(Path classes, String mainClass, List<String> arguments) {
         return jvm(
                 "tools",
+                SMALL,
                 List.of("-XX:ArchiveClassesAtExit=" + classes, logLevel("off")),
                 mainClass,
                 arguments);
@@ -43,7 +59,11 @@ final class KafkaJvm {
     }
 
     private static ProcessBuilder jvm(
-            String jars, List<String> options, String mainClass, List<String> arguments) {
+            String jars,
+            List<String> tuning,
+            List<String> options,
+            String mainClass,
+            List<String> arguments) {
         Path folder = JARS.resolve(jars).toAbsolutePath();
         if (!Files.isDirectory(folder)) {
             throw new IllegalStateException(
@@ -51,8 +71,7 @@ final class KafkaJvm {
         }
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // Starts in a third of the time, and three brokers fit into a small machine.
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx400m"));
+        command.addAll(tuning);
         command.addAll(options);
         command.addAll(List.of("-cp", folder + "/*", mainClass));
         command.addAll(arguments);

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /// Apache Kafka's own brokers, each a broker and a controller in a process of its own, with data
 /// under `target`.
-final class RealKafka implements AutoCloseable {
+final class RealKafka implements Servers {
     private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
     private static final int START_S_MAX = 120;
     private static final int FORMAT_S_MAX = 60;
@@ -27,6 +27,7 @@ final class RealKafka implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final SortedMap<Integer, InetSocketAddress> brokers = new TreeMap<>();
     private final Thread atExit = new Thread(this::killAll);
+    private long launchedNanos;
 
     private RealKafka(Path folder) {
         this.folder = folder;
@@ -34,10 +35,16 @@ final class RealKafka implements AutoCloseable {
 
     /// Starts a cluster of brokers 1 to `count` in the racks rack1, rack2, …
     static RealKafka start(int count, Map<String, String> settings) throws IOException {
+        return start(count, settings, KafkaJvm.SMALL);
+    }
+
+    /// @param tuning the options of the brokers' JVMs
+    static RealKafka start(int count, Map<String, String> settings, List<String> tuning)
+            throws IOException {
         RealKafka kafka = new RealKafka(Folders.fresh("kafka"));
         Runtime.getRuntime().addShutdownHook(kafka.atExit);
         try {
-            kafka.startAll(count, settings);
+            kafka.startAll(count, settings, tuning);
             return kafka;
         } catch (IOException | RuntimeException e) {
             kafka.close();
@@ -45,7 +52,8 @@ final class RealKafka implements AutoCloseable {
         }
     }
 
-    private void startAll(int count, Map<String, String> settings) throws IOException {
+    private void startAll(int count, Map<String, String> settings, List<String> tuning)
+            throws IOException {
         List<Integer> ports = freePorts(2 * count);
         String voters =
                 IntStream.rangeClosed(1, count)
@@ -72,6 +80,7 @@ final class RealKafka implements AutoCloseable {
             formats.add(
                     start(
                             "format-" + id,
+                            KafkaJvm.SMALL,
                             "kafka.tools.StorageTool",
                             "format",
                             "-t",
@@ -82,10 +91,12 @@ final class RealKafka implements AutoCloseable {
         for (Process format : formats) {
             await(format);
         }
+        launchedNanos = System.nanoTime();
         for (int id : brokers.keySet()) {
             processes.add(
                     start(
                             "broker-" + id,
+                            tuning,
                             "kafka.Kafka",
                             folder.resolve(id + ".properties").toString()));
         }
@@ -94,8 +105,9 @@ final class RealKafka implements AutoCloseable {
         }
     }
 
-    private Process start(String log, String mainClass, String... arguments) throws IOException {
-        return KafkaJvm.server(mainClass, arguments)
+    private Process start(String log, List<String> tuning, String mainClass, String... arguments)
+            throws IOException {
+        return KafkaJvm.server(tuning, mainClass, arguments)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(log + ".log").toFile())
                 .start();
@@ -142,7 +154,18 @@ final class RealKafka implements AutoCloseable {
         return ports;
     }
 
-    String bootstrap() {
+    @Override
+    public List<Process> processes() {
+        return List.copyOf(processes);
+    }
+
+    @Override
+    public long launchedNanos() {
+        return launchedNanos;
+    }
+
+    @Override
+    public String bootstrap() {
         return brokers.values().stream()
                 .map(broker -> "127.0.0.1:" + broker.getPort())
                 .collect(Collectors.joining(","));
