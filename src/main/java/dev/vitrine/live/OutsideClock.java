@@ -23,9 +23,16 @@ final class OutsideClock {
     private final LongUnaryOperator timeAt;
     private DateHistory history;
     private Reading last;
+
+    /// Both fields above, for threads without the lock. All nodes ask for the age of each record,
+    /// and must not wait for each other there.
+    private volatile Known known;
+
     private Runnable jumped = () -> {};
 
     private record Reading(long timeMs, long nanos, long dateMs) {}
+
+    private record Known(DateHistory history, Reading last) {}
 
     /// @param dateMs the machine's clock
     /// @param nanoTime a clock that never jumps
@@ -36,6 +43,7 @@ final class OutsideClock {
         this.timeAt = timeAt;
         this.last = look();
         this.history = DateHistory.from(last.timeMs, last.dateMs);
+        this.known = new Known(history, last);
     }
 
     /// @param listener is called after a reading that shows a jump
@@ -49,7 +57,17 @@ final class OutsideClock {
     }
 
     /// The machine's date.
-    synchronized long read() {
+    long read() {
+        Reading before = known.last;
+        Reading now = look();
+        boolean isSame =
+                now.dateMs == before.dateMs
+                        && now.timeMs == before.timeMs
+                        && now.nanos - before.nanos < NANOS_PER_MS;
+        return isSame ? now.dateMs : update();
+    }
+
+    private synchronized long update() {
         Reading now = look();
         long sinceLastMs = (now.nanos - last.nanos) / NANOS_PER_MS;
         boolean jumps = Math.abs(now.dateMs - last.dateMs - sinceLastMs) >= JUMP_MS_MIN;
@@ -61,6 +79,7 @@ final class OutsideClock {
                             .through(last.timeMs, now.dateMs - sinceLastMs);
         }
         last = now;
+        known = new Known(history, last);
         if (jumps) {
             jumped.run();
         }
@@ -70,18 +89,21 @@ final class OutsideClock {
     /// Must be called just before and just after the cluster's time changes its speed or is moved
     /// forward.
     synchronized void bend() {
-        read();
+        update();
         history = history.through(last.timeMs, last.dateMs);
+        known = new Known(history, last);
     }
 
     /// Must be called just before the cluster's time goes on after it has waited.
     synchronized void stood(long ms) {
-        read();
+        update();
         history = history.through(last.timeMs, last.dateMs - ms).through(last.timeMs, last.dateMs);
+        known = new Known(history, last);
     }
 
     /// The cluster's time at a date.
-    synchronized long timeOf(long date) {
-        return history.timeOf(date, last.timeMs, last.dateMs);
+    long timeOf(long date) {
+        Known now = known;
+        return now.history.timeOf(date, now.last.timeMs, now.last.dateMs);
     }
 }
