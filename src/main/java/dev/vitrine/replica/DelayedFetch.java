@@ -19,6 +19,7 @@ public final class DelayedFetch implements DelayedOperation {
     private final long number;
     private final ReadLimit limit;
     private final Answer answer;
+    private final FetchWakeUps wakeUps;
     private final Consumer<DelayedFetch> whenDone;
     private long bytesMissing;
     private boolean done;
@@ -32,6 +33,7 @@ public final class DelayedFetch implements DelayedOperation {
             long bytesMissing,
             ReadLimit limit,
             Answer answer,
+            FetchWakeUps wakeUps,
             Consumer<DelayedFetch> whenDone) {
         this.partitions = partitions;
         this.deadlineMs = deadlineMs;
@@ -40,6 +42,7 @@ public final class DelayedFetch implements DelayedOperation {
         this.bytesMissing = bytesMissing;
         this.limit = limit;
         this.answer = answer;
+        this.wakeUps = wakeUps;
         partitions.forEach(partition -> partition.await(this));
     }
 
@@ -79,11 +82,11 @@ public final class DelayedFetch implements DelayedOperation {
     private void count(long bytes) {
         bytesMissing -= bytes;
         if (bytesMissing <= 0) {
-            tryNow();
+            wakeUps.wake(this);
         }
     }
 
-    private void tryNow() {
+    void tryNow() {
         if (!done) {
             bytesMissing = answer.tryNow(false);
             if (bytesMissing <= 0) {

@@ -65,6 +65,7 @@ public final class Replicas {
             new TreeSet<>(
                     Comparator.comparingLong(DelayedFetch::deadlineMs)
                             .thenComparingLong(DelayedFetch::number));
+    private final FetchWakeUps wakeUps = new FetchWakeUps();
     private long fetchesDelayed;
     private long nextShrinkMs;
     private long nextCheckpointMs;
@@ -308,6 +309,7 @@ public final class Replicas {
                         bytesMissing,
                         limit,
                         answer,
+                        wakeUps,
                         delayed::remove);
         if (delayed.size() >= DELAYED_FETCHES_MAX) {
             fetch.expire();
@@ -315,6 +317,11 @@ public final class Replicas {
             delayed.add(fetch);
         }
         return fetch;
+    }
+
+    /// Runs appends to several partitions. Fetches that wait for them are answered after the last.
+    public void appendTogether(Runnable appends) {
+        wakeUps.postponeDuring(appends);
     }
 
     /// A produce request has started to wait.

@@ -100,13 +100,21 @@ public final class ProduceApi implements Handler {
                 validate(call, answer.slot(topic, partition), partition);
             }
         }
+        if (answer.slots.size() > 1) {
+            replicas.appendTogether(() -> appendAll(call, request, answer));
+        } else {
+            appendAll(call, request, answer);
+        }
+        answer.arrived();
+    }
+
+    private void appendAll(ApiRequest call, ProduceRequestData request, Answer answer) {
         for (Slot slot : answer.slots.values()) {
             MemoryRecords records = slot.records;
             if (records != null) {
                 append(call, request, answer, slot, records);
             }
         }
-        answer.arrived();
     }
 
     private static void rejectAll(

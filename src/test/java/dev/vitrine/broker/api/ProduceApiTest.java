@@ -8,6 +8,8 @@ import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.ReadResult;
 
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -75,6 +77,32 @@ final class ProduceApiTest {
         assertThat(answer.responses()).hasSize(1);
         assertThat(only(answer).errorCode()).isZero();
         assertThat(broker.partition("a").log().logEndOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void aWaitingFetchGetsAllBatchesOfARequestInOneAnswer() {
+        broker.topic("c", 1, 2);
+        broker.serve(new FetchApi(broker.metadata, broker.replicas, broker.env));
+        FetchRequestData fetch =
+                new FetchRequestData().setReplicaId(2).setMinBytes(1).setMaxWaitMs(500);
+        var partition = new FetchRequestData.FetchPartition().setPartitionMaxBytes(1_000);
+        for (String topic : List.of("b", "c")) {
+            fetch.topics()
+                    .add(
+                            new FetchRequestData.FetchTopic()
+                                    .setTopic(topic)
+                                    .setPartitions(List.of(partition)));
+        }
+        Asked<FetchResponseData> waiting =
+                broker.send(FetchResponseData.class, ApiKeys.FETCH, VERSION, fetch);
+        assertThat(waiting.isAnswered()).isFalse();
+
+        ask(request(to("b", records("x")), to("c", records("y"))).setAcks((short) 1));
+
+        assertThat(waiting.answer().responses())
+                .flatMap(topic -> topic.partitions())
+                .hasSize(2)
+                .allMatch(FetchSession::hasRecords);
     }
 
     @Test
