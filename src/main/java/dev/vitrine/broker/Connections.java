@@ -224,7 +224,11 @@ final class Connections implements ApiRequest.Answer {
         if (body != null) {
             ByteBuffer frame =
                     Frames.encodeResponse(
-                            request.api(), request.version(), request.correlationId(), body);
+                            request.api(),
+                            request.version(),
+                            request.correlationId(),
+                            body,
+                            env.buffers());
             bytes = frame.remaining();
             env.transport().send(id, frame);
         }

@@ -6,4 +6,15 @@ import java.util.random.RandomGenerator;
 ///
 /// @param random the only source of randomness; seeded in the simulator
 public record Environment(
-        Clock clock, Transport transport, Storage storage, RandomGenerator random, Host host) {}
+        Clock clock,
+        Transport transport,
+        Storage storage,
+        RandomGenerator random,
+        Host host,
+        Buffers buffers) {
+    /// For a driver that reuses no buffers.
+    public Environment(
+            Clock clock, Transport transport, Storage storage, RandomGenerator random, Host host) {
+        this(clock, transport, storage, random, host, Buffers.NEW);
+    }
+}

@@ -1,5 +1,6 @@
 package dev.vitrine.live;
 
+import dev.vitrine.env.Buffers;
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Peer;
 import dev.vitrine.fault.LinkEnd;
@@ -60,7 +61,7 @@ final class Connection {
     final SocketChannel channel;
     final int localPort;
     final FrameReader in;
-    final FrameWriter out = new FrameWriter();
+    final FrameWriter out;
     final Gate inGate;
     final Gate outGate;
 
@@ -112,6 +113,7 @@ final class Connection {
             SocketChannel channel,
             int localPort,
             int frameBytesMax,
+            Buffers buffers,
             HeldFrameReporter keeper) {
         this.id = id;
         this.peer = peer;
@@ -120,6 +122,7 @@ final class Connection {
         this.channel = channel;
         this.localPort = localPort;
         this.in = new FrameReader(frameBytesMax);
+        this.out = new FrameWriter(buffers);
         this.inGate = new Gate(keeper.of(this, this::inboundInfo));
         this.outGate = new Gate(keeper.of(this, this::outboundInfo));
         this.outbound = peer instanceof Peer.Outbound;

@@ -1,5 +1,9 @@
 package dev.vitrine.live;
 
+import dev.vitrine.env.Buffers;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 
@@ -7,6 +11,7 @@ import java.util.ArrayDeque;
 final class FrameWriter {
     private static final int PREFIX_BYTES = 4;
 
+    private final Buffers buffers;
     private final ArrayDeque<ByteBuffer> frames = new ArrayDeque<>();
 
     /// How many bytes must be written, with the prefixes.
@@ -14,6 +19,11 @@ final class FrameWriter {
 
     /// How many bytes of the first frame are written, with the prefix.
     private int headWritten;
+
+    /// @param buffers gets each frame back when it is written or lost
+    FrameWriter(Buffers buffers) {
+        this.buffers = buffers;
+    }
 
     /// Decides whether a frame may be written now.
     interface Permit {
@@ -44,9 +54,19 @@ final class FrameWriter {
     }
 
     void clear() {
+        frames.forEach(buffers::release);
         frames.clear();
         bytes = 0;
         headWritten = 0;
+    }
+
+    /// The rest of a frame that is written in part, if a socket can take it without a copy.
+    @Nullable ByteBuffer directRest() {
+        if (headWritten < PREFIX_BYTES || !frames.getFirst().isDirect()) {
+            return null;
+        }
+        ByteBuffer head = frames.getFirst();
+        return head.duplicate().position(head.position() + headWritten - PREFIX_BYTES);
     }
 
     /// Copies the next bytes into `chunk`, until it is full or a frame must wait.
@@ -90,7 +110,7 @@ final class FrameWriter {
                 bytes -= left;
                 return whole;
             }
-            frames.removeFirst();
+            buffers.release(frames.removeFirst());
             headWritten = 0;
             bytes -= ofHead;
             left -= ofHead;

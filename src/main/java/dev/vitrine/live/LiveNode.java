@@ -477,7 +477,8 @@ final class LiveNode {
                     if (ending == null) {
                         ending = Event.Ending.STOPPED;
                     }
-                });
+                },
+                transport.buffers);
     }
 
     private void end(@Nullable Node node, String detail) {

@@ -69,6 +69,7 @@ final class NioTransport implements Transport {
     private final ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK_BYTES);
 
     private final ConnectionMemory memory = new ConnectionMemory();
+    final BufferPool buffers = new BufferPool();
 
     /// By number, oldest first.
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
@@ -159,6 +160,7 @@ final class NioTransport implements Transport {
     public void send(long id, ByteBuffer frame) {
         Connection connection = connections.get(id);
         if (connection == null || connection.state == State.CLOSING) {
+            buffers.release(frame);
             return;
         }
         if (connection.isTapped) {
@@ -328,7 +330,15 @@ final class NioTransport implements Transport {
             throws IOException {
         Connection connection =
                 new Connection(
-                        id, peer, self, remote, channel, localPort, frameBytesMax, gatekeeper);
+                        id,
+                        peer,
+                        self,
+                        remote,
+                        channel,
+                        localPort,
+                        frameBytesMax,
+                        buffers,
+                        gatekeeper);
         connection.become(connection.state, clock.nowMs());
         connection.key = channel.register(selector, 0, connection);
         connections.put(id, connection);

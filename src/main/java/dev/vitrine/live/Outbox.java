@@ -52,15 +52,18 @@ final class Outbox {
                 add(connection);
                 return false;
             }
-            chunk.clear();
-            connection.out.fill(chunk, index -> gates.letOut(connection, index));
-            if (!chunk.flip().hasRemaining()) {
+            ByteBuffer next = connection.out.directRest();
+            if (next == null) {
+                connection.out.fill(chunk.clear(), index -> gates.letOut(connection, index));
+                next = chunk.flip();
+            }
+            if (!next.hasRemaining()) {
                 return true;
             }
-            int count = connection.channel.write(chunk);
+            int count = connection.channel.write(next);
             connection.outGate.passed(connection.out.advance(count));
             written += count;
-            if (chunk.hasRemaining()) {
+            if (next.hasRemaining()) {
                 connection.isFull = true;
                 return false;
             }

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -528,6 +529,18 @@ public final class PartitionLog implements AutoCloseable {
     ///   log, which the caller must reject
     public MemoryRecords read(
             long fromOffset, int maxBytes, boolean atLeastOneBatch, long upToOffset) {
+        return read(fromOffset, maxBytes, atLeastOneBatch, upToOffset, ByteBuffer::allocate);
+    }
+
+    /// The same into the caller's memory.
+    ///
+    /// @param memory returns a buffer of a size; one read may need several
+    public MemoryRecords read(
+            long fromOffset,
+            int maxBytes,
+            boolean atLeastOneBatch,
+            long upToOffset,
+            IntFunction<ByteBuffer> memory) {
         if (fromOffset < logStartOffset() || fromOffset >= Math.min(upToOffset, logEndOffset())) {
             return MemoryRecords.EMPTY;
         }
@@ -537,7 +550,8 @@ public final class PartitionLog implements AutoCloseable {
                         maxBytes,
                         atLeastOneBatch,
                         upToOffset,
-                        config.indexIntervalBytes());
+                        config.indexIntervalBytes(),
+                        memory);
         return found.hasRemaining() ? MemoryRecords.readableRecords(found) : MemoryRecords.EMPTY;
     }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /// A part of a log: a file with batches from `baseOffset` on, the two indexes to find them, and the
 /// aborted transactions among them. Only the last segment of a log grows.
@@ -281,12 +282,17 @@ final class Segment {
     /// @return null when no batch of this segment reaches `fromOffset`; empty when the first that
     ///   does is too large or reaches `upToOffset`
     @Nullable ByteBuffer read(
-            long fromOffset, int maxBytes, boolean atLeastOneBatch, long upToOffset, int slack) {
+            long fromOffset,
+            int maxBytes,
+            boolean atLeastOneBatch,
+            long upToOffset,
+            int slack,
+            IntFunction<ByteBuffer> memory) {
         long position = offsets.floor(fromOffset - baseOffset, 0);
         int wanted = Math.min(Math.max(maxBytes, 0), READ_BYTES_MAX);
         while (position < size) {
             int length = (int) Math.min(size - position, (long) wanted + slack + BatchHeader.BYTES);
-            ByteBuffer chunk = ByteBuffer.allocate(length);
+            ByteBuffer chunk = memory.apply(length);
             readFully(file, chunk, position);
             chunk.flip();
             int at = 0;

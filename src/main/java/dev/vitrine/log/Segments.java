@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /// The segments of a log, in order; the last is the active one, the only one that grows. There is
 /// always one.
@@ -88,10 +89,16 @@ final class Segments {
     /// Reads from the first segment that has a batch which reaches `fromOffset`; see
     /// [Segment#read].
     ByteBuffer read(
-            long fromOffset, int maxBytes, boolean atLeastOneBatch, long upToOffset, int slack) {
+            long fromOffset,
+            int maxBytes,
+            boolean atLeastOneBatch,
+            long upToOffset,
+            int slack,
+            IntFunction<ByteBuffer> memory) {
         for (int i = indexOf(fromOffset); i < all.size(); i++) {
             ByteBuffer found =
-                    all.get(i).read(fromOffset, maxBytes, atLeastOneBatch, upToOffset, slack);
+                    all.get(i)
+                            .read(fromOffset, maxBytes, atLeastOneBatch, upToOffset, slack, memory);
             if (found != null) {
                 return found;
             }

@@ -15,8 +15,10 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /// A partition on this node: it applies the controller's decisions and serves the requests for the
 /// partition.
@@ -188,6 +190,11 @@ public final class Partition {
     /// 6. The follower's broker has started a newer process (KIP-903): NOT_LEADER_OR_FOLLOWER.
     /// 7. Otherwise: records.
     public ReadResult read(ReadResult.Ask ask) {
+        return read(ask, ByteBuffer::allocate);
+    }
+
+    /// The same into the caller's memory.
+    public ReadResult read(ReadResult.Ask ask, IntFunction<ByteBuffer> memory) {
         Errors belief = check(ask.currentLeaderEpoch(), ask.leaderOnly());
         if (belief != Errors.NONE) {
             return ReadResult.rejected(belief);
@@ -228,7 +235,8 @@ public final class Partition {
         if (ask.maxBytes() < 0) {
             return ReadResult.rejected(Errors.UNKNOWN_SERVER_ERROR);
         }
-        MemoryRecords records = log.read(ask.offset(), ask.maxBytes(), ask.atLeastOneBatch(), upTo);
+        MemoryRecords records =
+                log.read(ask.offset(), ask.maxBytes(), ask.atLeastOneBatch(), upTo, memory);
         return ask.limit() == ReadLimit.LAST_STABLE_OFFSET
                 ? result(null, records, abortedIn(records, ask.offset()))
                 : result(null, records);

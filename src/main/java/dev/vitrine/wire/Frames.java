@@ -1,5 +1,7 @@
 package dev.vitrine.wire;
 
+import dev.vitrine.env.Buffers;
+
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -108,8 +110,14 @@ public final class Frames {
     /// @throws TextTooLong when a text in it is longer than the protocol allows
     public static ByteBuffer encodeResponse(
             ApiKeys api, short version, int correlationId, ApiMessage body) {
+        return encodeResponse(api, version, correlationId, body, Buffers.NEW);
+    }
+
+    /// The same into a borrowed buffer.
+    public static ByteBuffer encodeResponse(
+            ApiKeys api, short version, int correlationId, ApiMessage body, Buffers buffers) {
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);
-        return encode(header, api.responseHeaderVersion(version), body, version);
+        return encode(header, api.responseHeaderVersion(version), body, version, buffers);
     }
 
     /// The response to a request that failed: UNKNOWN_SERVER_ERROR, in all its parts.
@@ -132,7 +140,7 @@ public final class Frames {
                         .setRequestApiVersion(version)
                         .setCorrelationId(correlationId)
                         .setClientId(clientId);
-        return encode(header, api.requestHeaderVersion(version), body, version);
+        return encode(header, api.requestHeaderVersion(version), body, version, Buffers.NEW);
     }
 
     /// Decodes the response to a request of that API and version.
@@ -153,10 +161,10 @@ public final class Frames {
     }
 
     private static ByteBuffer encode(
-            Message header, short headerVersion, Message body, short version) {
+            Message header, short headerVersion, Message body, short version, Buffers buffers) {
         ObjectSerializationCache cache = new ObjectSerializationCache();
         int size = header.size(cache, headerVersion) + sizeOf(body, cache, version);
-        ByteBufferAccessor writable = new ByteBufferAccessor(ByteBuffer.allocate(size));
+        ByteBufferAccessor writable = new ByteBufferAccessor(buffers.borrow(size));
         header.write(writable, cache, headerVersion);
         body.write(writable, cache, version);
         writable.flip();

@@ -3,6 +3,8 @@ package dev.vitrine.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.env.Buffers;
+
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
@@ -21,7 +23,7 @@ class FramesOnTheWireTest {
     void framesComeOutAsTheyWentInHoweverTheBytesAreChopped() throws Exception {
         for (int seed = 0; seed < 50; seed++) {
             Random random = new Random(seed);
-            FrameWriter writer = new FrameWriter();
+            FrameWriter writer = new FrameWriter(Buffers.NEW);
             List<ByteBuffer> sent = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 ByteBuffer frame =
@@ -83,7 +85,7 @@ class FramesOnTheWireTest {
 
     @Test
     void aFrameWithoutPermitStopsThoseBehindItToo() {
-        FrameWriter writer = new FrameWriter();
+        FrameWriter writer = new FrameWriter(Buffers.NEW);
         writer.add(ByteBuffer.wrap(new byte[] {1}));
         writer.add(ByteBuffer.wrap(new byte[] {2}));
         writer.add(ByteBuffer.wrap(new byte[] {1}));

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One request on its way through a node, from its frame to the frame of its answer.
 public final class ApiRequest {
-    /// Sends the answer.
+    /// Sends the answer. It keeps no records of the body: their memory is reused.
     public interface Answer {
         /// @param body the response, or null when the protocol has none (a produce with acks=0)
         void send(ApiRequest call, @Nullable ApiMessage body);

@@ -2,6 +2,7 @@ package dev.vitrine.broker.api;
 
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
+import dev.vitrine.env.Buffers;
 import dev.vitrine.env.Environment;
 import dev.vitrine.replica.DelayedFetch;
 import dev.vitrine.replica.Partition;
@@ -41,6 +42,7 @@ public final class FetchApi implements Handler {
 
     private final MetadataView metadata;
     private final Replicas replicas;
+    private final Buffers buffers;
     private final FetchSessions sessions;
     private final int maxBytes;
     private final boolean selectsReplicas;
@@ -49,6 +51,7 @@ public final class FetchApi implements Handler {
         Settings settings = metadata.started();
         this.metadata = metadata;
         this.replicas = replicas;
+        this.buffers = env.buffers();
         this.sessions =
                 new FetchSessions(
                         env.clock(),
@@ -183,6 +186,7 @@ public final class FetchApi implements Handler {
                 send(round);
                 return;
             }
+            round.release();
             List<Partition> waitFor = new ArrayList<>();
             for (FetchScope.RequestedPartition requested : readable) {
                 Partition here = replicas.find(requested.topic(), requested.asked().partition());
@@ -205,12 +209,14 @@ public final class FetchApi implements Handler {
             long missingBytes = timeIsUp ? 0 : round.missingBytes(minBytes);
             if (missingBytes == 0) {
                 send(round);
+            } else {
+                round.release();
             }
             return missingBytes;
         }
 
         private FetchRound round(boolean first) {
-            return new FetchRound(parameters, replicas, metadata, readable, first);
+            return new FetchRound(parameters, replicas, buffers, metadata, readable, first);
         }
 
         private void send(FetchRound round) {
@@ -220,6 +226,7 @@ public final class FetchApi implements Handler {
             round.addEndpoints(answer);
             round.onSent(call.clientId());
             call.reply(answer);
+            round.release();
         }
     }
 }

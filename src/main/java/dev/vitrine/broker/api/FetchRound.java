@@ -1,6 +1,7 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.controller.BrokerRegistration;
+import dev.vitrine.env.Buffers;
 import dev.vitrine.log.EpochEnd;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.ReadLimit;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -54,6 +56,8 @@ final class FetchRound {
 
     private final ReadParameters parameters;
     private final Replicas replicas;
+    private final Buffers buffers;
+    private final List<ByteBuffer> borrowed = new ArrayList<>();
     private final boolean first;
     private final LeaderHints hints;
     private final List<FetchScope.PartitionResult> found = new ArrayList<>();
@@ -75,11 +79,13 @@ final class FetchRound {
     FetchRound(
             ReadParameters parameters,
             Replicas replicas,
+            Buffers buffers,
             MetadataView metadata,
             List<FetchScope.RequestedPartition> requested,
             boolean first) {
         this.parameters = parameters;
         this.replicas = replicas;
+        this.buffers = buffers;
         this.first = first;
         this.hints = new LeaderHints(metadata);
         this.room = parameters.maxBytes;
@@ -109,7 +115,7 @@ final class FetchRound {
         ReadResult read =
                 preferredReplica.isPresent()
                         ? here.readOffsets(expectedEpoch(requested))
-                        : here.read(ask(requested, limit));
+                        : here.read(ask(requested, limit), this::borrow);
         urgent |= read.isUrgent() || preferredReplica.isPresent();
         if (read.error() != Errors.NONE) {
             return reject(requested, read.error()).setLogStartOffset(read.logStartOffset());
@@ -135,6 +141,16 @@ final class FetchRound {
                             .setEndOffset(diverging.endOffset()));
         }
         return data;
+    }
+
+    private ByteBuffer borrow(int bytes) {
+        borrowed.add(buffers.borrow(bytes));
+        return borrowed.getLast();
+    }
+
+    /// After this the records that it found are no longer valid.
+    void release() {
+        borrowed.forEach(buffers::release);
     }
 
     private static List<FetchResponseData.AbortedTransaction> aborted(ReadResult read) {
