@@ -171,11 +171,19 @@ record TopicWords(CardWords words) {
     private void noReplica(NodeView broker, Subject subject) {
         List<PartitionView> all = content().partitions();
         String brief = say("has no replica");
-        String whole = all.size() == 1 ? say("has no replica of %s", all.getFirst().id()) : brief;
+        String whole = all.size() == 1 ? noReplicaOf(all.getFirst()) : brief;
         SignMeaning meaning = SignMeaning.of(Sign.NO_REPLICA, Ink.WARNING_TEXT, subject);
         words.inHeader(
                 broker.id(),
                 new Pill("no-replica-" + broker.id(), meaning, true, whole, brief, say("empty")));
+    }
+
+    private String noReplicaOf(PartitionView partition) {
+        List<Integer> down =
+                partition.replicas().stream().filter(node -> !content().isUp(node)).toList();
+        return down.size() == 1
+                ? say("gets no replica: Kafka waits for broker %s", down.getFirst())
+                : say("has no replica of %s", partition.id());
     }
 
     private void autoCreate(NodeView broker, Subject subject) {

@@ -206,6 +206,15 @@ final class ClusterSignsTest {
     }
 
     @Test
+    void emptyBrokerDoesNotReplaceADeadReplica() {
+        referTo(Sign.NO_REPLICA);
+        script.end(2, Event.Ending.KILLED);
+
+        assertThat(signs(Sign.NO_REPLICA))
+                .containsExactly("gets no replica: Kafka waits for broker 2");
+    }
+
+    @Test
     void wordsAboutTopicsNeedAReference() {
         List<Sign> all = List.of(Sign.NO_REPLICA, Sign.UNREAD_TOPIC, Sign.AUTO_CREATE);
         script.emit(
