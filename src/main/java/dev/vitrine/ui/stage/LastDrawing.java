@@ -12,6 +12,10 @@ final class LastDrawing {
     /// How often texts are drawn again while requests move, in the pulse's time.
     private static final long READ_MS = 40;
 
+    /// The same while more than a record a millisecond arrives. All logs change in each frame then,
+    /// and the brokers need the processor.
+    private static final long LOADED_READ_MS = 250;
+
     /// The same in a lesson while only requests change. It draws records instead of them.
     private static final long LESSON_READ_MS = 250;
 
@@ -24,6 +28,8 @@ final class LastDrawing {
     private long atMs;
     private long freshMs;
     private long atFrameMs;
+    private long records;
+    private boolean isUnderLoad;
 
     /// When the cluster or its time last differed from the drawing before.
     private long changedAtFrameMs;
@@ -37,6 +43,9 @@ final class LastDrawing {
     /// The stage has been laid out.
     void remember(
             DrawingKey key, DrawingInput input, ZoomLevel level, List<RecordFlow.Way> drawnWays) {
+        long recordsNow = input.snapshot().counters().recordsAppended();
+        isUnderLoad = recordsNow - records > Math.max(READ_MS, input.nowMs() - atMs);
+        records = recordsNow;
         atFrameMs = input.frameMs();
         if (!standsStill(key, input)) {
             changedAtFrameMs = atFrameMs;
@@ -67,16 +76,26 @@ final class LastDrawing {
         if (input.isStill() || age < 0 || seen == null || !now.isSeenAs(seen)) {
             return false;
         }
-        if (age < READ_MS) {
+        if (age < READ_MS || (!isLesson && isRecentUnderLoad(input))) {
             return true;
         }
-        if (!isLesson || !now.parts().equals(seen.parts()) || !waysNow.equals(ways)) {
+        if (!isLesson || !hasPartsOf(now) || !waysNow.equals(ways)) {
             return false;
         }
         // The longer nothing has changed, the longer the next layout can wait.
         return standsStill(now, input)
                 ? age < Math.min(STANDING_MS_MAX, atFrameMs - changedAtFrameMs)
                 : age < Math.min(LESSON_READ_MS, DrawingKey.textsFreshMs(input));
+    }
+
+    /// Whether a new layout should wait, also for records that have just been read.
+    boolean isRecentUnderLoad(DrawingInput input) {
+        return isUnderLoad && !input.isStill() && input.frameMs() - atFrameMs < LOADED_READ_MS;
+    }
+
+    /// Whether it shows the same state, apart from requests.
+    boolean hasPartsOf(DrawingKey now) {
+        return seen != null && now.parts().equals(seen.parts());
     }
 
     private boolean standsStill(DrawingKey now, DrawingInput input) {

@@ -44,6 +44,10 @@ public final class StageLayout implements DrawingSource {
     private RecordContents contents = RecordContents.NONE;
     private long drawnContents;
     private boolean isWaiting;
+
+    /// Whether the newest drawing reused the layout of another state.
+    private boolean isBehind;
+
     private boolean isCompact;
     private boolean isFrozen;
     private Snapshot drawnSnapshot = Snapshot.EMPTY;
@@ -243,22 +247,26 @@ public final class StageLayout implements DrawingSource {
     private Drawing drawNow(DrawingInput input, TextMeasure measure) {
         drawnSnapshot = input.snapshot();
         isWaiting = contents.ask();
-        if (contents.version() != drawnContents) {
+        if (contents.version() != drawnContents
+                && (options.isLesson() || !last.isRecentUnderLoad(input))) {
             last.forget();
         }
         DrawingKey now = DrawingKey.of(input, chosen);
         StageDrawing lately = rested;
         boolean isStillSo = last.isStillSo(now, input);
+        isBehind = contents.version() != drawnContents;
         if (isStillSo && !isPulsing() && !motion.isMoving()) {
             return drawn;
         }
         if (lately != null
                 && (isStillSo || last.isReadable(now, input, options.isLesson(), flow.ways()))) {
+            isBehind |= !isStillSo && !last.hasPartsOf(now);
             drawn =
                     motion.show(
                             lately.at(input, flow.ways(), measure), input, flow.ways(), measure);
             return drawn;
         }
+        isBehind = false;
         drawnContents = contents.version();
         drawn = drawn(input, measure);
         isWaiting = contents.ask();
@@ -350,6 +358,7 @@ public final class StageLayout implements DrawingSource {
         return motion.isMoving()
                 || isPulsing()
                 || isWaiting
+                || isBehind
                 || (options.isLesson() && flow.isMoving(frameMs));
     }
 

@@ -51,6 +51,18 @@ final class WaitingStageTest {
         assertThat(draw(exhibit("lesson-lost"), LATER_MS + 50).element("restart-3")).isNotNull();
     }
 
+    /// In the past no further snapshot follows that would draw it.
+    @Test
+    void changeJustAfterALayoutAsksForAnotherFrame() {
+        draw(turn, 0);
+        draw(turn, LATER_MS);
+        stage.setNeeds(null);
+        draw(turn, LATER_MS + 10);
+
+        draw(exhibit("lesson-lost"), LATER_MS + 20);
+        assertThat(stage.isMoving()).isTrue();
+    }
+
     private Drawing draw(Exhibit moment, long frameMs) {
         DrawingInput input =
                 new DrawingInput(
