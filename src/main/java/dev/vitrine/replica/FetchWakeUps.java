@@ -20,8 +20,11 @@ final class FetchWakeUps {
 
     void postponeDuring(Runnable appends) {
         isPostponing = true;
-        appends.run();
-        isPostponing = false;
+        try {
+            appends.run();
+        } finally {
+            isPostponing = false;
+        }
         while (!postponed.isEmpty()) {
             postponed.removeFirst().tryNow();
         }
