@@ -101,7 +101,7 @@ final class StartCache {
                 RetriedFiles.move(unfinished, cache);
                 attempts.truncate(0);
             } finally {
-                unfinished.toFile().delete();
+                RetriedFiles.delete(unfinished);
             }
         }
     }
@@ -118,11 +118,13 @@ final class StartCache {
         }
         for (Path attempts : older) {
             String name = attempts.toString();
-            Path cache = Path.of(name.substring(0, name.length() - ATTEMPTS.length()));
-            if (cache.toFile().delete() || Files.notExists(cache)) {
-                for (String suffix : List.of(UNFINISHED, LOG, ATTEMPTS)) {
-                    Path.of(cache + suffix).toFile().delete();
+            String cache = name.substring(0, name.length() - ATTEMPTS.length());
+            try {
+                for (String suffix : List.of("", UNFINISHED, LOG, ATTEMPTS)) {
+                    RetriedFiles.delete(Path.of(cache + suffix));
                 }
+            } catch (IOException e) {
+                LoggerFactory.getLogger(StartCache.class).debug("{} stays", cache, e);
             }
         }
     }
