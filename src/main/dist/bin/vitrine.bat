@@ -35,9 +35,9 @@ rem The download for all systems has a folder with JavaFX for each of them.
 set "modules=%vitrine_home%\lib"
 if exist "%modules%\javafx\win" set "modules=%modules%;%modules%\javafx\win"
 
-rem Commands that compute for long need the JVM's defaults. So does a user who chooses a collector.
+rem The simulator computes for long and needs the JVM's defaults. So does a user who chooses a collector.
 set light="@%vitrine_home%\lib\light.options"
-for %%c in (serve simulate kafka) do if "%~1"=="%%c" set "light="
+if "%~1"=="simulate" set "light="
 set chosen=-%VITRINE_OPTS% %JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS% %_JAVA_OPTIONS%
 set "chosen=%chosen:"=%"
 if not "%chosen:GC=%"=="%chosen%" set "light="
