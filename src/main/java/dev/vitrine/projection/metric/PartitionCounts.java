@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.TopicsFold;
 
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -58,7 +59,7 @@ final class PartitionCounts implements Copyable {
     }
 
     Set<String> topics() {
-        return Set.copyOf(counted.keySet());
+        return new LinkedHashSet<>(counted.keySet());
     }
 
     /// The topic was deleted or replaced, or its settings have changed.
