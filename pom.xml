@@ -1002,7 +1002,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pbench: how fast the window draws; other benchmarks by name, src/docs/HACKING.md. -->
+      <!-- mvn -Pbench: how fast the window draws; other benchmarks by name, src/docs/PERFORMANCE.md. -->
       <id>bench</id>
       <properties>
         <lint.early.skip>true</lint.early.skip>

@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /// Gives `vitrine serve` and a real Kafka the same work in turns, and prints the ratios. Not a
-/// test, because the numbers depend on the machine. `src/docs/HACKING.md` has the command.
+/// test, because the numbers depend on the machine. `src/docs/PERFORMANCE.md` has the command.
 @Command(name = "KafkaBench", showDefaultValues = true, sortOptions = false)
 final class KafkaBench implements Callable<Integer> {
     private static final String KAFKA = "kafka";
