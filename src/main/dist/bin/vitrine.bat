@@ -38,6 +38,7 @@ if exist "%modules%\javafx\win" set "modules=%modules%;%modules%\javafx\win"
 rem The simulator computes for long and needs the JVM's defaults. So does a user who chooses a collector.
 set light="@%vitrine_home%\lib\light.options"
 if "%~1"=="simulate" set "light="
+if "%~1"=="serve" set light=%light% -XX:TieredStopAtLevel=4
 set chosen=-%VITRINE_OPTS% %JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS% %_JAVA_OPTIONS%
 set "chosen=%chosen:"=%"
 if not "%chosen:GC=%"=="%chosen%" set "light="

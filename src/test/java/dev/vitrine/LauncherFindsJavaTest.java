@@ -189,6 +189,7 @@ class LauncherFindsJavaTest {
         onPath(java("java", 25));
         String light = "@" + root.resolve("vitrine/lib/light.options");
         assertThat(start()).contains(light);
+        assertThat(start("serve")).containsSubsequence(light, "-XX:TieredStopAtLevel=4");
         assertThat(start("simulate")).doesNotContain(light);
 
         environment.put("VITRINE_OPTS", "-Xmx1g -XX:+UseZGC");

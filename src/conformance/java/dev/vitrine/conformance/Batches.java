@@ -54,8 +54,8 @@ final class Batches {
         for (JsonNode record : said.path("records")) {
             List<Header> headers = new ArrayList<>();
             record.path("headers")
-                    .fields()
-                    .forEachRemaining(header ->
+                    .properties()
+                    .forEach(header ->
                             headers.add(
                                     new RecordHeader(header.getKey(), bytes(header.getValue()))));
             builder.append(
