@@ -1008,6 +1008,7 @@
         <lint.early.skip>true</lint.early.skip>
         <bench>dev.vitrine.ui.FrameBench</bench>
         <situations>idle,everyday,seek,dense,sides</situations>
+        <glass>Headless</glass>
         <load>burst 100000 1000</load>
         <!-- One option for the JVM, or @FILE. This one changes nothing. -->
         <options>-Xshare:auto</options>
@@ -1027,7 +1028,7 @@
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
                   <arguments>
-                    <argument>-Dglass.platform=Headless</argument>
+                    <argument>-Dglass.platform=${glass}</argument>
                     <argument>-Dprism.order=sw</argument>
                     <argument>-Dorg.slf4j.simpleLogger.log.dev.vitrine=off</argument>
                     <argument>-Djava.util.logging.config.file=src/test/logging.properties</argument>
