@@ -425,7 +425,7 @@ public sealed interface Event {
 
     // ---- groups --------------------------------------------------------------------------------
 
-    /// A group's state, told by its coordinator. `protocolType` is `classic` or `consumer`;
+    /// A group's state, told by its coordinator. `protocolType` is `classic`, `consumer` or `share`;
     /// `assignor` is the protocol name chosen.
     record GroupChanged(
             int node,
@@ -521,6 +521,51 @@ public sealed interface Event {
 
     /// A group ended with all its offsets, and why.
     record GroupDeleted(int node, long atMs, String group, Reason why) implements Event {}
+
+    // ---- share groups --------------------------------------------------------------------------
+
+    /// The leader of a partition has read a share group's state for it. This replaces all that was
+    /// known: no record is locked, and a record without a range was never delivered.
+    ///
+    /// @param startOffset the group is done with all records before it
+    record SharePartitionLoaded(
+            int node,
+            long atMs,
+            String group,
+            String topic,
+            int partition,
+            int leaderEpoch,
+            long startOffset,
+            List<ShareRange> ranges)
+            implements Event {}
+
+    /// Records have a new state in a share group. The leader of their partition emits this: at once
+    /// for a lock, and for other changes when they are stored.
+    ///
+    /// @param memberId the member that holds the records, or held them until now; empty for none
+    /// @param lockedUntilMs when the lock of acquired records expires; otherwise -1
+    /// @param startOffset the group's start offset after the change
+    record ShareRecordsChanged(
+            int node,
+            long atMs,
+            String group,
+            String topic,
+            int partition,
+            int leaderEpoch,
+            ShareChange change,
+            String memberId,
+            List<ShareRange> ranges,
+            long lockedUntilMs,
+            long startOffset)
+            implements Event {}
+
+    /// A share group's state for a partition was created, set to an offset, or deleted. No record
+    /// has a state after that. The share coordinator emits this.
+    ///
+    /// @param startOffset -1 when the group has none
+    record ShareStateReset(
+            int node, long atMs, String group, String topic, int partition, long startOffset)
+            implements Event {}
 
     // ---- transactions --------------------------------------------------------------------------
 

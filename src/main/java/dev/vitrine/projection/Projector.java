@@ -170,6 +170,9 @@ public final class Projector implements Copyable {
             case Event.OffsetCommitted e -> groups.committed(e);
             case Event.OffsetsForgotten e -> groups.forgotten(e);
             case Event.GroupDeleted e -> groups.deleted(e);
+            case Event.SharePartitionLoaded e -> {}
+            case Event.ShareRecordsChanged e -> {}
+            case Event.ShareStateReset e -> {}
             case Event.TransactionChanged e -> {
                 transactions.changed(e);
                 runs.transactionChanged(e);
