@@ -6,7 +6,7 @@ import dev.vitrine.env.Environment;
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Node;
 import dev.vitrine.event.Event.ReplicaRole;
-import dev.vitrine.group.PartitionId;
+import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.log.EpochEnd;
 import dev.vitrine.replica.FetchState;
 import dev.vitrine.replica.Partition;

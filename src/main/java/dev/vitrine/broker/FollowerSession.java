@@ -1,6 +1,6 @@
 package dev.vitrine.broker;
 
-import dev.vitrine.group.PartitionId;
+import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.replica.FetchState;
 
 import org.apache.kafka.common.message.FetchRequestData;

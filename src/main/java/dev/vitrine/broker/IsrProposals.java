@@ -2,7 +2,7 @@ package dev.vitrine.broker;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Node;
-import dev.vitrine.group.PartitionId;
+import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.replica.Assignment;
 
 import org.apache.kafka.common.Uuid;

@@ -4,7 +4,7 @@ import dev.vitrine.controller.BrokerRegistration;
 import dev.vitrine.controller.ClusterImage;
 import dev.vitrine.controller.PartitionRegistration;
 import dev.vitrine.controller.TopicImage;
-import dev.vitrine.group.TopicCatalog;
+import dev.vitrine.group.assignor.TopicCatalog;
 
 import org.apache.kafka.common.Uuid;
 

@@ -425,8 +425,8 @@ public sealed interface Event {
 
     // ---- groups --------------------------------------------------------------------------------
 
-    /// A group's state, told by its coordinator. `protocolType` is `classic`, `consumer` or `share`;
-    /// `assignor` is the protocol name chosen.
+    /// A group's state, told by its coordinator. `protocolType` is `classic`, `consumer` or
+    /// `share`; `assignor` is the protocol name chosen.
     record GroupChanged(
             int node,
             long atMs,

@@ -4,4 +4,5 @@ package dev.vitrine.event;
 ///
 /// @param lastOffset inclusive
 /// @param deliveryCount how often a member has acquired each of them
-public record ShareRange(long firstOffset, long lastOffset, DeliveryState state, int deliveryCount) {}
+public record ShareRange(
+        long firstOffset, long lastOffset, DeliveryState state, int deliveryCount) {}

@@ -1,9 +1,11 @@
 package dev.vitrine.group;
 
 import dev.vitrine.env.Invariant;
-import dev.vitrine.group.GroupRecord.GroupStored;
-import dev.vitrine.group.GroupRecord.StoredMember;
-import dev.vitrine.group.JoinGroup.Protocol;
+import dev.vitrine.group.record.GroupRecord.GroupStored;
+import dev.vitrine.group.record.GroupRecord.StoredMember;
+import dev.vitrine.group.request.JoinGroup.Protocol;
+import dev.vitrine.group.request.JoinGroupResult;
+import dev.vitrine.group.request.SyncGroupResult;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Bytes;

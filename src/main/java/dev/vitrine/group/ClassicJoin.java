@@ -3,7 +3,9 @@ package dev.vitrine.group;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Invariant;
 import dev.vitrine.event.Reason;
-import dev.vitrine.group.JoinGroup.Protocol;
+import dev.vitrine.group.request.JoinGroup;
+import dev.vitrine.group.request.JoinGroup.Protocol;
+import dev.vitrine.group.request.JoinGroupResult;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Bytes;

@@ -1,6 +1,20 @@
 package dev.vitrine.group;
 
 import dev.vitrine.env.Clock;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.membership.MemberUpdate;
+import dev.vitrine.group.record.ConsumerMember;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.MemberState;
+import dev.vitrine.group.request.GroupRequestException;
+import dev.vitrine.group.request.Heartbeat;
+import dev.vitrine.group.request.JoinGroup;
+import dev.vitrine.group.request.JoinGroupResult;
+import dev.vitrine.group.request.LeaveGroup;
+import dev.vitrine.group.request.LeaveGroupResult;
+import dev.vitrine.group.request.SyncGroup;
+import dev.vitrine.group.request.SyncGroupResult;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Bytes;

@@ -5,6 +5,9 @@ import dev.vitrine.env.Invariant;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.Reason.MemberTask;
 import dev.vitrine.group.Timers.Kind;
+import dev.vitrine.group.request.JoinGroup;
+import dev.vitrine.group.request.JoinGroupResult;
+import dev.vitrine.group.request.SyncGroupResult;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Bytes;

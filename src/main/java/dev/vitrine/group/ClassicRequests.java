@@ -1,5 +1,11 @@
 package dev.vitrine.group;
 
+import dev.vitrine.group.request.Heartbeat;
+import dev.vitrine.group.request.LeaveGroup;
+import dev.vitrine.group.request.LeaveGroupResult;
+import dev.vitrine.group.request.SyncGroup;
+import dev.vitrine.group.request.SyncGroupResult;
+
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 

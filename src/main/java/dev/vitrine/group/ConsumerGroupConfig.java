@@ -4,6 +4,9 @@ import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.GroupSettings;
 import dev.vitrine.config.Setting;
 import dev.vitrine.config.Settings;
+import dev.vitrine.group.assignor.Assignor;
+import dev.vitrine.group.assignor.UniformAssignor;
+import dev.vitrine.group.membership.MembershipConfig;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,8 @@ public record ConsumerGroupConfig(
         String migrationPolicy,
         int regexRefreshIntervalMs,
         Settings broker,
-        Function<String, Settings> ofGroup) {
+        Function<String, Settings> ofGroup)
+        implements MembershipConfig {
 
     static ConsumerGroupConfig of(Settings broker, Function<String, Settings> ofGroup) {
         List<String> assignors = new ArrayList<>();
@@ -63,7 +67,8 @@ public record ConsumerGroupConfig(
                 BrokerSettings.GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS);
     }
 
-    int assignmentIntervalMs(String groupId) {
+    @Override
+    public int assignmentIntervalMs(String groupId) {
         return clamped(
                 groupId,
                 GroupSettings.CONSUMER_ASSIGNMENT_INTERVAL_MS,
@@ -84,7 +89,8 @@ public record ConsumerGroupConfig(
                 : assignors.getFirst();
     }
 
-    Assignor assignor(@Nullable String preferred) {
+    @Override
+    public Assignor assignor(@Nullable String preferred) {
         Assignor assignor = Assignor.byName(assignorOr(preferred));
         return assignor == null ? new UniformAssignor() : assignor;
     }

@@ -2,10 +2,21 @@ package dev.vitrine.group;
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.Reason;
-import dev.vitrine.group.ConsumerGroupRecord.EpochStored;
-import dev.vitrine.group.ConsumerGroupRecord.RegexForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.RegexStored;
-import dev.vitrine.group.ConsumerGroupRecord.TargetEpochStored;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.membership.MemberUpdate;
+import dev.vitrine.group.membership.Subscriptions;
+import dev.vitrine.group.membership.TopicRegex;
+import dev.vitrine.group.record.ConsumerGroupRecord;
+import dev.vitrine.group.record.ConsumerGroupRecord.EpochStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.RegexForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.RegexStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetEpochStored;
+import dev.vitrine.group.record.ConsumerMember;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.ResolvedRegex;
+import dev.vitrine.group.request.ConsumerGroupHeartbeat;
+import dev.vitrine.group.request.GroupRequestException;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -231,7 +242,8 @@ final class ConsumerGroups {
             throw MemberUpdate.unknownMember(group, memberId);
         }
         var left = ConsumerGroupHeartbeat.Result.left(memberId, request.memberEpoch());
-        if (instanceId != null && request.memberEpoch() == ConsumerMember.STATIC_LEAVE_EPOCH) {
+        if (instanceId != null
+                && request.memberEpoch() == ConsumerGroupHeartbeat.STATIC_LEAVE_EPOCH) {
             return new Decision<>(
                     List.of(
                             new ConsumerGroupRecord.CurrentStored(

@@ -1,5 +1,10 @@
 package dev.vitrine.group;
 
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.record.ConsumerMember;
+import dev.vitrine.group.request.OffsetCommit;
+
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,8 @@ import dev.vitrine.env.Clock;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.Reason.MemberTask;
 import dev.vitrine.group.Timers.Kind;
+import dev.vitrine.group.record.ConsumerMember;
+import dev.vitrine.group.record.MemberState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package dev.vitrine.group;
 
+import dev.vitrine.group.record.GroupRecord;
+
 import java.util.List;
 
 /// The result of a request about a group of the consumer protocol.

@@ -1,6 +1,7 @@
 package dev.vitrine.group;
 
 import dev.vitrine.env.Clock;
+import dev.vitrine.group.request.GroupRequestException;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;

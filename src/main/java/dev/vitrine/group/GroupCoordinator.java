@@ -7,6 +7,26 @@ import dev.vitrine.env.Environment;
 import dev.vitrine.env.Invariant;
 import dev.vitrine.env.Node;
 import dev.vitrine.event.Event;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.request.ConsumerGroupHeartbeat;
+import dev.vitrine.group.request.DescribedConsumerGroup;
+import dev.vitrine.group.request.DescribedGroup;
+import dev.vitrine.group.request.GroupRequestException;
+import dev.vitrine.group.request.Heartbeat;
+import dev.vitrine.group.request.JoinGroup;
+import dev.vitrine.group.request.JoinGroupResult;
+import dev.vitrine.group.request.LeaveGroup;
+import dev.vitrine.group.request.LeaveGroupResult;
+import dev.vitrine.group.request.ListGroups;
+import dev.vitrine.group.request.OffsetCommit;
+import dev.vitrine.group.request.OffsetCommitResult;
+import dev.vitrine.group.request.OffsetDelete;
+import dev.vitrine.group.request.OffsetDeleteResult;
+import dev.vitrine.group.request.OffsetFetch;
+import dev.vitrine.group.request.OffsetFetchResult;
+import dev.vitrine.group.request.SyncGroup;
+import dev.vitrine.group.request.SyncGroupResult;
 
 import org.apache.kafka.common.protocol.Errors;
 
@@ -366,7 +386,7 @@ public final class GroupCoordinator implements Coordinator {
 
     private DescribedConsumerGroup describeConsumerGroup(Shard shard, String groupId) {
         try {
-            return DescribedConsumerGroup.of(
+            return Descriptions.of(
                     ConsumerGroups.existing(shard, groupId),
                     config.consumer().assignors().getFirst());
         } catch (GroupRequestException e) {
@@ -462,9 +482,9 @@ public final class GroupCoordinator implements Coordinator {
                         Group group = shard.groups.get(groupId);
                         described.add(
                                 switch (group) {
-                                    case ClassicGroup classic -> DescribedGroup.of(classic);
-                                    case ConsumerGroup _ -> DescribedGroup.notClassic(groupId);
-                                    case null -> DescribedGroup.notFound(groupId);
+                                    case ClassicGroup classic -> Descriptions.of(classic);
+                                    case ConsumerGroup _ -> Descriptions.notClassic(groupId);
+                                    case null -> Descriptions.notFound(groupId);
                                 });
                     },
                     error -> described.add(DescribedGroup.rejected(groupId, error)));

@@ -3,7 +3,13 @@ package dev.vitrine.group;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
-import dev.vitrine.group.GroupRecord.OffsetForgotten;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.membership.Subscriptions;
+import dev.vitrine.group.record.ConsumerMember;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.GroupRecord.OffsetForgotten;
+import dev.vitrine.group.request.JoinGroup;
 
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.vitrine.group;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.group.GroupRecord.OffsetCommitted;
+import dev.vitrine.group.record.GroupRecord.OffsetCommitted;
 
 import org.jspecify.annotations.Nullable;
 

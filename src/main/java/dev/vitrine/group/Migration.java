@@ -1,13 +1,21 @@
 package dev.vitrine.group;
 
 import dev.vitrine.env.Environment;
-import dev.vitrine.group.ConsumerGroupRecord.CurrentStored;
-import dev.vitrine.group.ConsumerGroupRecord.EpochStored;
-import dev.vitrine.group.ConsumerGroupRecord.MemberStored;
-import dev.vitrine.group.ConsumerGroupRecord.TargetEpochStored;
-import dev.vitrine.group.ConsumerGroupRecord.TargetStored;
-import dev.vitrine.group.GroupRecord.GroupForgotten;
-import dev.vitrine.group.GroupRecord.GroupStored;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.membership.Subscriptions;
+import dev.vitrine.group.record.ConsumerGroupRecord;
+import dev.vitrine.group.record.ConsumerGroupRecord.CurrentStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.EpochStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.MemberStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetEpochStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetStored;
+import dev.vitrine.group.record.ConsumerMember;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.GroupRecord.GroupForgotten;
+import dev.vitrine.group.record.GroupRecord.GroupStored;
+import dev.vitrine.group.record.MemberState;
+import dev.vitrine.group.request.GroupRequestException;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Bytes;

@@ -3,7 +3,10 @@ package dev.vitrine.group;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.group.GroupRecord.GroupForgotten;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.GroupRecord.GroupForgotten;
+import dev.vitrine.group.request.OffsetDelete;
+import dev.vitrine.group.request.OffsetDeleteResult;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;

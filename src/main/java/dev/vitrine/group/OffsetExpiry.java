@@ -2,7 +2,8 @@ package dev.vitrine.group;
 
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Reason;
-import dev.vitrine.group.GroupRecord.OffsetForgotten;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.GroupRecord.OffsetForgotten;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,13 @@ package dev.vitrine.group;
 
 import dev.vitrine.coordinator.TransactionalProducer;
 import dev.vitrine.env.Clock;
-import dev.vitrine.group.GroupRecord.OffsetCommitted;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.GroupRecord.OffsetCommitted;
+import dev.vitrine.group.request.OffsetCommit;
+import dev.vitrine.group.request.OffsetCommitResult;
+import dev.vitrine.group.request.OffsetFetch;
+import dev.vitrine.group.request.OffsetFetchResult;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;

@@ -1,6 +1,7 @@
 package dev.vitrine.group;
 
 import dev.vitrine.coordinator.TransactionalProducer;
+import dev.vitrine.group.record.GroupRecord;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;

@@ -4,10 +4,12 @@ import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.CoordinatorShard;
 import dev.vitrine.coordinator.TransactionalProducer;
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.group.GroupRecord.GroupForgotten;
-import dev.vitrine.group.GroupRecord.GroupStored;
-import dev.vitrine.group.GroupRecord.OffsetCommitted;
-import dev.vitrine.group.GroupRecord.OffsetForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.GroupRecord.GroupForgotten;
+import dev.vitrine.group.record.GroupRecord.GroupStored;
+import dev.vitrine.group.record.GroupRecord.OffsetCommitted;
+import dev.vitrine.group.record.GroupRecord.OffsetForgotten;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,8 @@
 package dev.vitrine.group;
 
 import dev.vitrine.event.Reason;
-import dev.vitrine.group.TopicCatalog.Topic;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.assignor.TopicCatalog.Topic;
 
 import java.util.Collections;
 import java.util.SortedMap;

@@ -7,7 +7,8 @@
 /// Start here:
 ///
 /// 1. [dev.vitrine.group.GroupCoordinator] has a method for each request, and loads the groups.
-/// 2. [dev.vitrine.group.GroupRecord] lists the records that survive a change of the coordinator.
+/// 2. [dev.vitrine.group.record.GroupRecord] lists the records that survive a change of the
+///    coordinator.
 /// 3. `Shard` holds the groups and offsets of one partition, and replays its records.
 /// 4. [dev.vitrine.group.OffsetsLog] appends records, and reports when they are committed.
 ///
@@ -20,8 +21,8 @@
 ///
 /// Groups of the consumer protocol (KIP-848):
 ///
-/// 9. `ConsumerGroup` and [dev.vitrine.group.ConsumerMember] are the state of a group, with its
-///    three epochs.
+/// 9. `ConsumerGroup` and [dev.vitrine.group.record.ConsumerMember] are the state of a group, with
+///    its three epochs.
 /// 10. `ConsumerGroups` handles heartbeats, and fences members that miss a deadline.
 /// 11. `Decisions` and `PerGroupQueue` run one decision at a time for each group.
 /// 12. `MemberUpdate` is such a decision, from a heartbeat to the new records.

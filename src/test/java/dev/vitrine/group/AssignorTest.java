@@ -2,6 +2,11 @@ package dev.vitrine.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.group.assignor.Assignor;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.assignor.RangeAssignor;
+import dev.vitrine.group.assignor.UniformAssignor;
+
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

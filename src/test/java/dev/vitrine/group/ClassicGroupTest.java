@@ -8,6 +8,11 @@ import dev.vitrine.event.Reason.MemberTask;
 import dev.vitrine.event.ReasonText;
 import dev.vitrine.group.GroupFixture.Member;
 import dev.vitrine.group.GroupFixture.Reply;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.request.DescribedGroup;
+import dev.vitrine.group.request.JoinGroupResult;
+import dev.vitrine.group.request.LeaveGroup;
+import dev.vitrine.group.request.LeaveGroupResult;
 
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;

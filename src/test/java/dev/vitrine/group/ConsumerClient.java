@@ -2,6 +2,9 @@ package dev.vitrine.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.request.ConsumerGroupHeartbeat;
+
 import org.apache.kafka.common.protocol.Errors;
 
 import java.util.List;

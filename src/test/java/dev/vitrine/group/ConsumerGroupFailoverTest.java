@@ -2,8 +2,10 @@ package dev.vitrine.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.group.ConsumerGroupRecord.RegexForgotten;
 import dev.vitrine.group.GroupFixture.Reply;
+import dev.vitrine.group.record.ConsumerGroupRecord.RegexForgotten;
+import dev.vitrine.group.request.ConsumerGroupHeartbeat;
+import dev.vitrine.group.request.DescribedConsumerGroup;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;

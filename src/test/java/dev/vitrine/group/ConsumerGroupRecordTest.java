@@ -2,18 +2,24 @@ package dev.vitrine.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.group.ConsumerGroupRecord.CurrentForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.CurrentStored;
-import dev.vitrine.group.ConsumerGroupRecord.EpochForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.EpochStored;
-import dev.vitrine.group.ConsumerGroupRecord.MemberForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.MemberStored;
-import dev.vitrine.group.ConsumerGroupRecord.RegexForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.RegexStored;
-import dev.vitrine.group.ConsumerGroupRecord.TargetEpochForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.TargetEpochStored;
-import dev.vitrine.group.ConsumerGroupRecord.TargetForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.TargetStored;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.record.ConsumerGroupRecord.CurrentForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.CurrentStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.EpochForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.EpochStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.MemberForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.MemberStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.RegexForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.RegexStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetEpochForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetEpochStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetStored;
+import dev.vitrine.group.record.ConsumerMember;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.MemberState;
+import dev.vitrine.group.record.ResolvedRegex;
+import dev.vitrine.group.request.JoinGroup;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Bytes;

@@ -4,9 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
-import dev.vitrine.group.ConsumerGroupRecord.RegexStored;
 import dev.vitrine.group.GroupFixture.Member;
 import dev.vitrine.group.GroupFixture.Reply;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.record.ConsumerGroupRecord.RegexStored;
+import dev.vitrine.group.request.ConsumerGroupHeartbeat;
+import dev.vitrine.group.request.DescribedConsumerGroup;
+import dev.vitrine.group.request.JoinGroupResult;
+import dev.vitrine.group.request.OffsetCommit;
+import dev.vitrine.group.request.OffsetCommitResult;
+import dev.vitrine.group.request.OffsetFetch;
+import dev.vitrine.group.request.OffsetFetchResult;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;

@@ -8,6 +8,10 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.group.GroupFixture.Member;
 import dev.vitrine.group.GroupFixture.Reply;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.request.DescribedGroup;
+import dev.vitrine.group.request.OffsetCommitResult;
+import dev.vitrine.group.request.OffsetFetchResult;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.group.GroupFixture.Member;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.record.ConsumerGroupRecord;
+import dev.vitrine.group.request.DescribedConsumerGroup;
+import dev.vitrine.group.request.LeaveGroupResult;
 
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;

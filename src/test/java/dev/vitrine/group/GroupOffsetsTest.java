@@ -6,6 +6,13 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.group.GroupFixture.Member;
 import dev.vitrine.group.GroupFixture.Reply;
+import dev.vitrine.group.request.ListGroups;
+import dev.vitrine.group.request.OffsetCommit;
+import dev.vitrine.group.request.OffsetCommitResult;
+import dev.vitrine.group.request.OffsetDelete;
+import dev.vitrine.group.request.OffsetDeleteResult;
+import dev.vitrine.group.request.OffsetFetch;
+import dev.vitrine.group.request.OffsetFetchResult;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;

@@ -2,11 +2,12 @@ package dev.vitrine.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.group.GroupRecord.GroupForgotten;
-import dev.vitrine.group.GroupRecord.GroupStored;
-import dev.vitrine.group.GroupRecord.OffsetCommitted;
-import dev.vitrine.group.GroupRecord.OffsetForgotten;
-import dev.vitrine.group.GroupRecord.StoredMember;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.GroupRecord.GroupForgotten;
+import dev.vitrine.group.record.GroupRecord.GroupStored;
+import dev.vitrine.group.record.GroupRecord.OffsetCommitted;
+import dev.vitrine.group.record.GroupRecord.OffsetForgotten;
+import dev.vitrine.group.record.GroupRecord.StoredMember;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Bytes;

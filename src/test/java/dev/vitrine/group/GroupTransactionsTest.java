@@ -3,6 +3,11 @@ package dev.vitrine.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.coordinator.TransactionalProducer;
+import dev.vitrine.group.record.ConsumerGroupRecord;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.request.OffsetCommit;
+import dev.vitrine.group.request.OffsetDelete;
+import dev.vitrine.group.request.OffsetFetchResult;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;

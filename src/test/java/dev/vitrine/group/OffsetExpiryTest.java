@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.group.GroupFixture.Member;
-import dev.vitrine.group.GroupRecord.GroupForgotten;
-import dev.vitrine.group.GroupRecord.OffsetForgotten;
+import dev.vitrine.group.record.GroupRecord.GroupForgotten;
+import dev.vitrine.group.record.GroupRecord.OffsetForgotten;
+import dev.vitrine.group.request.OffsetCommit;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;

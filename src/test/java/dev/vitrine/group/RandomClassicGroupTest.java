@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.group.GroupFixture.Member;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.request.JoinGroupResult;
+import dev.vitrine.group.request.OffsetCommitResult;
+import dev.vitrine.group.request.OffsetFetchResult;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Tag;

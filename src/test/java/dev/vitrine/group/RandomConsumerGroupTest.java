@@ -2,6 +2,11 @@ package dev.vitrine.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.request.ConsumerGroupHeartbeat;
+import dev.vitrine.group.request.DescribedConsumerGroup;
+
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

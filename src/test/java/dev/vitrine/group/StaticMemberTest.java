@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.group.GroupFixture.Member;
 import dev.vitrine.group.GroupFixture.Reply;
+import dev.vitrine.group.request.JoinGroupResult;
+import dev.vitrine.group.request.LeaveGroup;
+import dev.vitrine.group.request.LeaveGroupResult;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,5 +1,7 @@
 package dev.vitrine.group;
 
+import dev.vitrine.group.assignor.TopicCatalog;
+
 import org.apache.kafka.common.Uuid;
 
 import java.util.ArrayList;

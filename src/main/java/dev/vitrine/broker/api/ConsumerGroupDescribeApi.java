@@ -1,8 +1,8 @@
 package dev.vitrine.broker.api;
 
-import dev.vitrine.group.DescribedConsumerGroup;
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.PartitionId;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.request.DescribedConsumerGroup;
 
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;

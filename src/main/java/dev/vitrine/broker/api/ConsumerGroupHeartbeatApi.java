@@ -1,8 +1,8 @@
 package dev.vitrine.broker.api;
 
-import dev.vitrine.group.ConsumerGroupHeartbeat;
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.PartitionId;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.request.ConsumerGroupHeartbeat;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;

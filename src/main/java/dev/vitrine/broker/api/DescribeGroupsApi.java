@@ -1,7 +1,7 @@
 package dev.vitrine.broker.api;
 
-import dev.vitrine.group.DescribedGroup;
 import dev.vitrine.group.GroupCoordinator;
+import dev.vitrine.group.request.DescribedGroup;
 
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;

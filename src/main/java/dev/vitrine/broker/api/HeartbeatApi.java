@@ -1,7 +1,7 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.Heartbeat;
+import dev.vitrine.group.request.Heartbeat;
 
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;

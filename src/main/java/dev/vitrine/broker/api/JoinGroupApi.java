@@ -1,9 +1,9 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.JoinGroup;
-import dev.vitrine.group.JoinGroup.Protocol;
-import dev.vitrine.group.JoinGroupResult;
+import dev.vitrine.group.request.JoinGroup;
+import dev.vitrine.group.request.JoinGroup.Protocol;
+import dev.vitrine.group.request.JoinGroupResult;
 
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;

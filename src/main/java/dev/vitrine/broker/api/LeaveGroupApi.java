@@ -1,8 +1,8 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.LeaveGroup;
-import dev.vitrine.group.LeaveGroupResult;
+import dev.vitrine.group.request.LeaveGroup;
+import dev.vitrine.group.request.LeaveGroupResult;
 
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;

@@ -1,7 +1,7 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.ListGroups;
+import dev.vitrine.group.request.ListGroups;
 
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;

@@ -1,8 +1,8 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.OffsetCommit;
-import dev.vitrine.group.OffsetCommitResult;
+import dev.vitrine.group.request.OffsetCommit;
+import dev.vitrine.group.request.OffsetCommitResult;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;

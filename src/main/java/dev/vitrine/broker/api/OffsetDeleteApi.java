@@ -1,8 +1,8 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.OffsetDelete;
-import dev.vitrine.group.OffsetDeleteResult;
+import dev.vitrine.group.request.OffsetDelete;
+import dev.vitrine.group.request.OffsetDeleteResult;
 
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;

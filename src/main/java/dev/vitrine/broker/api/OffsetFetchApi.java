@@ -1,8 +1,8 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.OffsetFetch;
-import dev.vitrine.group.OffsetFetchResult;
+import dev.vitrine.group.request.OffsetFetch;
+import dev.vitrine.group.request.OffsetFetchResult;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData;

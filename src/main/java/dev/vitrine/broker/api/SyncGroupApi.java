@@ -1,7 +1,7 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.SyncGroup;
+import dev.vitrine.group.request.SyncGroup;
 
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;

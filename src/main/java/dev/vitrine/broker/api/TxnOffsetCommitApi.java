@@ -2,8 +2,8 @@ package dev.vitrine.broker.api;
 
 import dev.vitrine.coordinator.TransactionalProducer;
 import dev.vitrine.group.GroupCoordinator;
-import dev.vitrine.group.OffsetCommit;
-import dev.vitrine.group.OffsetCommitResult;
+import dev.vitrine.group.request.OffsetCommit;
+import dev.vitrine.group.request.OffsetCommitResult;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.Replicas;
 import dev.vitrine.transaction.ProducerClaim;

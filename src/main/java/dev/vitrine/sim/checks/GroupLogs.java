@@ -1,14 +1,14 @@
 package dev.vitrine.sim.checks;
 
-import dev.vitrine.group.ConsumerGroupRecord.CurrentForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.CurrentStored;
-import dev.vitrine.group.ConsumerGroupRecord.EpochForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.EpochStored;
-import dev.vitrine.group.ConsumerGroupRecord.TargetForgotten;
-import dev.vitrine.group.ConsumerGroupRecord.TargetStored;
-import dev.vitrine.group.ConsumerMember;
-import dev.vitrine.group.GroupRecord;
-import dev.vitrine.group.PartitionId;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.record.ConsumerGroupRecord.CurrentForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.CurrentStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.EpochForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.EpochStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetForgotten;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetStored;
+import dev.vitrine.group.record.ConsumerMember;
+import dev.vitrine.group.record.GroupRecord;
 
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;

@@ -1,7 +1,7 @@
 package dev.vitrine.sim.checks;
 
 import dev.vitrine.event.TopicPartition;
-import dev.vitrine.group.GroupRecord;
+import dev.vitrine.group.record.GroupRecord;
 import dev.vitrine.sim.world.Options;
 import dev.vitrine.sim.world.TransactionOptions;
 

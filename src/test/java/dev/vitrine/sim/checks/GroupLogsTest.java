@@ -2,13 +2,13 @@ package dev.vitrine.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.group.ConsumerGroupRecord.CurrentStored;
-import dev.vitrine.group.ConsumerGroupRecord.EpochStored;
-import dev.vitrine.group.ConsumerGroupRecord.TargetStored;
-import dev.vitrine.group.ConsumerMember.Current;
-import dev.vitrine.group.GroupRecord;
-import dev.vitrine.group.MemberState;
-import dev.vitrine.group.PartitionId;
+import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.record.ConsumerGroupRecord.CurrentStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.EpochStored;
+import dev.vitrine.group.record.ConsumerGroupRecord.TargetStored;
+import dev.vitrine.group.record.ConsumerMember.Current;
+import dev.vitrine.group.record.GroupRecord;
+import dev.vitrine.group.record.MemberState;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;

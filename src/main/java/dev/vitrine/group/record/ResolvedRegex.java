@@ -1,0 +1,14 @@
+package dev.vitrine.group.record;
+
+import java.util.Collections;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// The topics that match a regular expression.
+///
+/// @param version of the [TopicCatalog] at that time
+public record ResolvedRegex(SortedSet<String> topics, long version, long timestampMs) {
+    public ResolvedRegex {
+        topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
+    }
+}
