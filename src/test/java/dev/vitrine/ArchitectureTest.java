@@ -53,6 +53,7 @@ final class ArchitectureTest {
         "dev.vitrine.controller..",
         "dev.vitrine.coordinator..",
         "dev.vitrine.group..",
+        "dev.vitrine.share..",
         "dev.vitrine.transaction..",
         "dev.vitrine.broker.."
     };
@@ -177,6 +178,7 @@ final class ArchitectureTest {
                         "dev.vitrine.controller..",
                         "dev.vitrine.coordinator..",
                         "dev.vitrine.group..",
+                        "dev.vitrine.share..",
                         "dev.vitrine.transaction..",
                         "dev.vitrine.wire.."));
     }

@@ -198,11 +198,11 @@ public final class Broker implements Node {
 
     @Override
     public void onClosed(long connection) {
+        rpc.onClosed(connection);
+        connections.onClosed(connection);
         if (role != null) {
             role.onClosed(connection);
         }
-        rpc.onClosed(connection);
-        connections.onClosed(connection);
     }
 
     @Override

@@ -68,7 +68,6 @@ import java.util.stream.Stream;
 final class BrokerRole implements IsrPort {
     private final NodeConfig config;
     private final Environment env;
-    private final Consumer<Event> events;
     private final MetadataView metadata;
     private final ClusterImage image;
     private final MetadataReplay replay;
@@ -79,6 +78,8 @@ final class BrokerRole implements IsrPort {
     private final IsrProposals proposals;
     private final Fetcher fetcher;
     private final Forwarding forwarding;
+    private final TopicCreation creation;
+    private final ShareRole share;
     private final GroupCoordinator groups;
     private final ProducerIdBlocks producerIds;
     private final MarkerAppends markerAppends;
@@ -111,7 +112,6 @@ final class BrokerRole implements IsrPort {
             boolean metadataWasCut) {
         this.config = config;
         this.env = env;
-        this.events = events;
         this.image = image;
         this.metadata =
                 new MetadataView(
@@ -133,6 +133,8 @@ final class BrokerRole implements IsrPort {
         proposals = new IsrProposals(nodeId, env, channel, registration::epoch, this::epochOf);
         fetcher = new Fetcher(nodeId, env, config.settings(), rpc, registration::epoch);
         forwarding = new Forwarding(env, channel);
+        creation = new TopicCreation(metadata, config.brokers(), forwarding, env.clock(), events);
+        share = new ShareRole(metadata, env, replicas, rpc, creation, events);
         CoordinatorPartitions offsets =
                 new CoordinatorPartitions(MetadataView.OFFSETS_TOPIC, env, replicas);
         groups =
@@ -149,7 +151,8 @@ final class BrokerRole implements IsrPort {
                                                 .map(each ->
                                                         new StoredRecord(each.key(), each.value()))
                                                 .toList(),
-                                        done));
+                                        done),
+                        share.store());
         offsets.coordinate(groups);
         producerIds = new ProducerIdBlocks(nodeId, registration::epoch, forwarding);
         markerAppends = new MarkerAppends(metadata, replicas, env.clock(), this::onMarker);
@@ -177,8 +180,6 @@ final class BrokerRole implements IsrPort {
     /// @param served returns the supported versions of all of them, once they are served
     List<Handler> handlers(
             Controller controller, Quorum quorum, Supplier<List<ApiSupport>> served) {
-        TopicCreation creation =
-                new TopicCreation(metadata, config.brokers(), forwarding, env.clock(), events);
         List<Handler> handlers = new ArrayList<>();
         handlers.add(new ProduceApi(metadata, replicas, env.storage(), verification));
         handlers.add(new FetchApi(metadata, replicas, env));
@@ -212,6 +213,7 @@ final class BrokerRole implements IsrPort {
                         creation,
                         env.clock()));
         handlers.addAll(GroupApis.all(groups, metadata));
+        handlers.addAll(share.handlers(groups.shareGroups()));
         handlers.addAll(ControllerApis.forwarded(controller, metadata, forwarding));
         handlers.add(
                 new ForwardApi(
@@ -310,6 +312,9 @@ final class BrokerRole implements IsrPort {
     }
 
     private Stream<CoordinatorPartitions> coordinated(String topic) {
+        if (topic.equals(MetadataView.SHARE_STATE_TOPIC)) {
+            return Stream.of(share.stateTopic());
+        }
         return coordinated.stream().filter(each -> each.topic().equals(topic));
     }
 
@@ -321,6 +326,7 @@ final class BrokerRole implements IsrPort {
             coordinated(topic.name()).forEach(each -> each.onDeleted(index));
         }
         groups.onTopicDeleted(topic.name());
+        share.onTopicDeleted();
     }
 
     private void removeIfStray(String name) {
@@ -361,6 +367,7 @@ final class BrokerRole implements IsrPort {
 
     void onClosed(long connection) {
         waitingConnections.remove(connection);
+        share.onClosed(connection);
     }
 
     private void startServing() {
@@ -374,6 +381,7 @@ final class BrokerRole implements IsrPort {
     long onTime() {
         applyMetadata();
         long next = replicas.onTime();
+        next = Math.min(next, share.onTime());
         for (CoordinatorPartitions each : coordinated) {
             next = Math.min(next, each.onTime());
         }
@@ -386,6 +394,7 @@ final class BrokerRole implements IsrPort {
         }
         next = Math.min(next, forwarding.onTime());
         next = Math.min(next, registration.onTime());
+        next = Math.min(next, share.nextMs());
         startServing();
         return backlog.hasWork() ? Math.min(next, env.clock().nowMs()) : next;
     }

@@ -38,7 +38,9 @@ final class Rpc {
         FORWARD,
         REPLICATION,
         MARKERS,
-        VERIFICATION
+        VERIFICATION,
+        SHARE_STATE,
+        END_OFFSETS
     }
 
     /// @param node the receiver

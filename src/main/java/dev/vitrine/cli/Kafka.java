@@ -30,6 +30,8 @@ import java.util.stream.Collectors;
             "  console-producer      Write a record for each line that you type.",
             "  console-consumer      Print the records of a topic.",
             "  consumer-groups       Show groups and their lag, and reset their offsets.",
+            "  console-share-consumer  Take records of a topic as a member of a share group.",
+            "  share-groups          Show share groups, and reset their start offsets.",
             "  configs               Show and change settings.",
             "  get-offsets           Show where logs begin and end.",
             "  reassign-partitions   Move partitions to other brokers.",

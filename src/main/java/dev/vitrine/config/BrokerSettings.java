@@ -59,6 +59,33 @@ public final class BrokerSettings {
     public static final Setting GROUP_MAX_SESSION_TIMEOUT_MS = of("group.max.session.timeout.ms");
     public static final Setting GROUP_MAX_SIZE = of("group.max.size");
     public static final Setting GROUP_MIN_SESSION_TIMEOUT_MS = of("group.min.session.timeout.ms");
+    public static final Setting GROUP_SHARE_MAX_ASSIGNMENT_INTERVAL_MS =
+            of("group.share.max.assignment.interval.ms");
+    public static final Setting GROUP_SHARE_MAX_DELIVERY_COUNT_LIMIT =
+            of("group.share.max.delivery.count.limit");
+    public static final Setting GROUP_SHARE_MAX_HEARTBEAT_INTERVAL_MS =
+            of("group.share.max.heartbeat.interval.ms");
+    public static final Setting GROUP_SHARE_MAX_PARTITION_MAX_RECORD_LOCKS =
+            of("group.share.max.partition.max.record.locks");
+    public static final Setting GROUP_SHARE_MAX_RECORD_LOCK_DURATION_MS =
+            of("group.share.max.record.lock.duration.ms");
+    public static final Setting GROUP_SHARE_MAX_SESSION_TIMEOUT_MS =
+            of("group.share.max.session.timeout.ms");
+    public static final Setting GROUP_SHARE_MAX_SHARE_SESSIONS =
+            of("group.share.max.share.sessions");
+    public static final Setting GROUP_SHARE_MAX_SIZE = of("group.share.max.size");
+    public static final Setting GROUP_SHARE_MIN_ASSIGNMENT_INTERVAL_MS =
+            of("group.share.min.assignment.interval.ms");
+    public static final Setting GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT =
+            of("group.share.min.delivery.count.limit");
+    public static final Setting GROUP_SHARE_MIN_HEARTBEAT_INTERVAL_MS =
+            of("group.share.min.heartbeat.interval.ms");
+    public static final Setting GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS =
+            of("group.share.min.partition.max.record.locks");
+    public static final Setting GROUP_SHARE_MIN_RECORD_LOCK_DURATION_MS =
+            of("group.share.min.record.lock.duration.ms");
+    public static final Setting GROUP_SHARE_MIN_SESSION_TIMEOUT_MS =
+            of("group.share.min.session.timeout.ms");
     public static final Setting LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS =
             of("leader.imbalance.check.interval.seconds");
     public static final Setting LISTENER_SECURITY_PROTOCOL_MAP =
@@ -108,6 +135,12 @@ public final class BrokerSettings {
     public static final Setting REPLICA_LAG_TIME_MAX_MS = of("replica.lag.time.max.ms");
     public static final Setting REPLICA_SELECTOR_CLASS = of("replica.selector.class");
     public static final Setting REPLICA_SOCKET_TIMEOUT_MS = of("replica.socket.timeout.ms");
+    public static final Setting SHARE_COORDINATOR_UPDATES_PER_SNAPSHOT =
+            of("share.coordinator.snapshot.update.records.per.snapshot");
+    public static final Setting SHARE_COORDINATOR_PRUNE_INTERVAL_MS =
+            of("share.coordinator.state.topic.prune.interval.ms");
+    public static final Setting SHARE_COORDINATOR_WRITE_TIMEOUT_MS =
+            of("share.coordinator.write.timeout.ms");
     public static final Setting SHARE_STATE_MIN_ISR = of("share.coordinator.state.topic.min.isr");
     public static final Setting SHARE_STATE_NUM_PARTITIONS =
             of("share.coordinator.state.topic.num.partitions");

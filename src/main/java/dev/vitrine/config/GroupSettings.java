@@ -19,6 +19,17 @@ public final class GroupSettings {
     public static final Setting CONSUMER_HEARTBEAT_INTERVAL_MS =
             of("consumer.heartbeat.interval.ms");
     public static final Setting CONSUMER_SESSION_TIMEOUT_MS = of("consumer.session.timeout.ms");
+    public static final Setting SHARE_ASSIGNMENT_INTERVAL_MS = of("share.assignment.interval.ms");
+    public static final Setting SHARE_AUTO_OFFSET_RESET = of("share.auto.offset.reset");
+    public static final Setting SHARE_DELIVERY_COUNT_LIMIT = of("share.delivery.count.limit");
+    public static final Setting SHARE_HEARTBEAT_INTERVAL_MS = of("share.heartbeat.interval.ms");
+    public static final Setting SHARE_ISOLATION_LEVEL = of("share.isolation.level");
+    public static final Setting SHARE_PARTITION_MAX_RECORD_LOCKS =
+            of("share.partition.max.record.locks");
+    public static final Setting SHARE_RECORD_LOCK_DURATION_MS = of("share.record.lock.duration.ms");
+    public static final Setting SHARE_RENEW_ACKNOWLEDGE_ENABLE =
+            of("share.renew.acknowledge.enable");
+    public static final Setting SHARE_SESSION_TIMEOUT_MS = of("share.session.timeout.ms");
 
     /// Settings with a minimum and a maximum in the broker's settings, in the order in which Kafka
     /// checks them.

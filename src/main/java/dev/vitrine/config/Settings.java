@@ -151,6 +151,11 @@ public final class Settings {
         return Integer.parseInt(stringOf(setting));
     }
 
+    /// The value, or the limit that it exceeds. The lower limit wins if the limits contradict.
+    public int intWithin(Setting setting, int min, int max) {
+        return Math.max(min, Math.min(max, intOf(setting)));
+    }
+
     public long longOf(Setting setting) {
         return Long.parseLong(stringOf(setting));
     }

@@ -14,7 +14,8 @@ public enum Feature {
     GROUP_VERSION("group.version", 0, 1, 1),
     /// Level 2 raises the epoch at each end of a transaction (KIP-890).
     TRANSACTION_VERSION("transaction.version", 0, 2, 2),
-    SHARE_VERSION("share.version", 0, 0, 0),
+    /// Share groups (KIP-932). Level 2 adds dead letter topics (KIP-1191).
+    SHARE_VERSION("share.version", 0, 1, 1),
     STREAMS_VERSION("streams.version", 0, 0, 0),
     /// KIP-966.
     ELIGIBLE_LEADER_REPLICAS_VERSION("eligible.leader.replicas.version", 0, 1, 1);

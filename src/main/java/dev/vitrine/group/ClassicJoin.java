@@ -54,7 +54,9 @@ final class ClassicJoin {
     void join(Shard shard, JoinGroup request, Consumer<JoinGroupResult> reply) {
         ClassicGroup group = shard.classic(request.groupId());
         boolean hasId = !request.memberId().isEmpty();
-        if (group == null && hasId) {
+        if (shard.isShareGroup(request.groupId())) {
+            reject(reply, Errors.INCONSISTENT_GROUP_PROTOCOL, "");
+        } else if (group == null && hasId) {
             reject(reply, Errors.UNKNOWN_MEMBER_ID, request.memberId());
         } else if (group == null) {
             joinNewGroup(shard, request, reply);

@@ -51,7 +51,13 @@ public record ConsumerGroupConfig(
                 ofGroup);
     }
 
-    int sessionTimeoutMs(String groupId) {
+    @Override
+    public String sessionTimeoutName() {
+        return GroupSettings.CONSUMER_SESSION_TIMEOUT_MS.name();
+    }
+
+    @Override
+    public int sessionTimeoutMs(String groupId) {
         return clamped(
                 groupId,
                 GroupSettings.CONSUMER_SESSION_TIMEOUT_MS,
@@ -77,8 +83,7 @@ public record ConsumerGroupConfig(
     }
 
     private int clamped(String groupId, Setting setting, Setting min, Setting max) {
-        int value = ofGroup.apply(groupId).intOf(setting);
-        return Math.max(broker.intOf(min), Math.min(broker.intOf(max), value));
+        return ofGroup.apply(groupId).intWithin(setting, broker.intOf(min), broker.intOf(max));
     }
 
     /// The name of the preferred assignor. The default if there is no preference, or if that

@@ -5,6 +5,7 @@ import dev.vitrine.event.Reason;
 import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.group.assignor.TopicCatalog;
 import dev.vitrine.group.membership.MemberUpdate;
+import dev.vitrine.group.membership.Membership;
 import dev.vitrine.group.membership.Subscriptions;
 import dev.vitrine.group.membership.TopicRegex;
 import dev.vitrine.group.record.ConsumerGroupRecord;
@@ -62,7 +63,7 @@ final class ConsumerGroups {
         this.env = env;
         this.catalog = catalog;
         this.events = events;
-        this.timers = new ConsumerTimers(this.config, env.clock(), timers, this::fenceOverdue);
+        this.timers = new ConsumerTimers(config, env.clock(), timers, this::fenceOverdue);
         this.migration =
                 new Migration(
                         this.config,
@@ -72,7 +73,7 @@ final class ConsumerGroups {
                         rebalance,
                         this.timers,
                         events);
-        this.decisions = new Decisions(this.config, env.clock(), deadlines, migration, events);
+        this.decisions = new Decisions(config, env.clock(), deadlines, migration, events);
     }
 
     // ---- heartbeat ------------------------------------------------------------------------------
@@ -139,6 +140,7 @@ final class ConsumerGroups {
         String groupId = request.groupId();
         return switch (shard.groups.get(groupId)) {
             case ConsumerGroup group -> group;
+            case ShareGroup _ -> throw notConsumer(groupId);
             case ClassicGroup classic -> {
                 if (!request.joins()) {
                     throw notConsumer(groupId);
@@ -150,11 +152,7 @@ final class ConsumerGroups {
                     throw new GroupRequestException(
                             Errors.GROUP_ID_NOT_FOUND, "Consumer group " + groupId + " not found.");
                 }
-                if (shard.groups.size() >= GroupConfig.GROUPS_MAX) {
-                    throw new GroupRequestException(
-                            Errors.COORDINATOR_NOT_AVAILABLE,
-                            "There are too many groups here already.");
-                }
+                shard.rejectIfFull();
                 yield new ConsumerGroup(groupId);
             }
         };
@@ -257,7 +255,7 @@ final class ConsumerGroups {
     static ConsumerGroup existing(Shard shard, String groupId) {
         return switch (shard.groups.get(groupId)) {
             case ConsumerGroup group -> group;
-            case ClassicGroup _ -> throw notConsumer(groupId);
+            case ClassicGroup _, ShareGroup _ -> throw notConsumer(groupId);
             case null ->
                     throw new GroupRequestException(
                             Errors.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.");
@@ -267,16 +265,16 @@ final class ConsumerGroups {
     /// Removes members, which needs a new group epoch. If only members of the classic protocol
     /// remain, the group becomes a classic one. If no members remain, the target assignment is
     /// empty and already up to date.
-    <T> Decision<T> fence(Shard shard, ConsumerGroup group, List<ConsumerMember> fenced, T answer) {
+    <T> Decision<T> fence(Shard shard, Membership group, List<ConsumerMember> fenced, T answer) {
         if (fenced.isEmpty()) {
             return Decision.of(answer);
         }
         List<ConsumerMember> left = new ArrayList<>(group.members());
         left.removeAll(fenced);
         String groupId = group.groupId();
-        if (migration.mayDowngrade(left)) {
+        if (group instanceof ConsumerGroup consumer && migration.mayDowngrade(left)) {
             List<GroupRecord> records = new ArrayList<>(group.tombstones());
-            Runnable then = migration.downgrade(shard, group, left, true, records);
+            Runnable then = migration.downgrade(shard, consumer, left, true, records);
             return new Decision<>(records, answer, then);
         }
         List<GroupRecord> records = new ArrayList<>();
@@ -291,7 +289,7 @@ final class ConsumerGroups {
             records.add(new TargetEpochStored(groupId, epoch, 0));
         }
         return new Decision<>(
-                records,
+                group.stored(records),
                 answer,
                 () -> fenced.forEach(member -> timers.cancel(groupId, member.memberId())));
     }
@@ -307,7 +305,7 @@ final class ConsumerGroups {
                 shard,
                 groupId,
                 () -> {
-                    ConsumerGroup group = shard.consumer(groupId);
+                    Membership group = shard.membership(groupId);
                     ConsumerMember member = group == null ? null : group.member(memberId);
                     if (group == null
                             || member == null
@@ -324,7 +322,7 @@ final class ConsumerGroups {
     /// The write failed. The member has another session timeout.
     private void retryFencing(Shard shard, String groupId, String memberId, Errors error) {
         events.cancelLeaving(memberId);
-        ConsumerGroup group = shard.consumer(groupId);
+        Membership group = shard.membership(groupId);
         ConsumerMember member = group == null ? null : group.member(memberId);
         if (member != null && error != Errors.NOT_COORDINATOR) {
             timers.restartSession(shard, groupId, member);
@@ -344,9 +342,9 @@ final class ConsumerGroups {
         }
         for (Shard shard : shards) {
             for (Group group : shard.groups.values()) {
-                if (group instanceof ConsumerGroup consumer
-                        && topics.stream().anyMatch(consumer::isSubscribedTo)) {
-                    consumer.topicsChanged(catalog.version());
+                if (group instanceof Membership members
+                        && topics.stream().anyMatch(members::isSubscribedTo)) {
+                    members.topicsChanged(catalog.version());
                 }
             }
         }
@@ -443,8 +441,8 @@ final class ConsumerGroups {
     // ---- load and end ---------------------------------------------------------------------------
 
     /// The group was loaded from the log. Its members have one session timeout to send a heartbeat.
-    void onLoaded(Shard shard, ConsumerGroup group) {
-        events.loaded(group, config.assignor(group.preferredAssignor()).name());
+    void onLoaded(Shard shard, Membership group, String assignor) {
+        events.loaded(group, assignor);
         for (ConsumerMember member : group.members()) {
             timers.restartSession(shard, group.groupId(), member);
             timers.restartRevocation(shard, group.groupId(), member);
@@ -452,7 +450,7 @@ final class ConsumerGroups {
     }
 
     /// This broker no longer leads the group's partition.
-    void end(ConsumerGroup group) {
+    void end(Membership group) {
         timers.cancelAll(group.groupId());
         group.end();
     }

@@ -4,14 +4,16 @@ import dev.vitrine.env.Clock;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.Reason.MemberTask;
 import dev.vitrine.group.Timers.Kind;
+import dev.vitrine.group.membership.MembershipConfig;
 import dev.vitrine.group.record.ConsumerMember;
 import dev.vitrine.group.record.MemberState;
 
 import org.jspecify.annotations.Nullable;
 
-/// The deadlines of members of groups of the consumer protocol. A member that misses one is fenced.
+/// The deadlines of members of groups of the consumer protocol and of share groups. A member that
+/// misses one is fenced.
 final class ConsumerTimers {
-    private final ConsumerGroupConfig config;
+    private final GroupConfig config;
     private final Clock clock;
     private final Timers timers;
     private final Fencing fencing;
@@ -24,7 +26,7 @@ final class ConsumerTimers {
                 Shard shard, String groupId, String memberId, @Nullable Integer epoch, Reason why);
     }
 
-    ConsumerTimers(ConsumerGroupConfig config, Clock clock, Timers timers, Fencing fencing) {
+    ConsumerTimers(GroupConfig config, Clock clock, Timers timers, Fencing fencing) {
         this.config = config;
         this.clock = clock;
         this.timers = timers;
@@ -34,8 +36,9 @@ final class ConsumerTimers {
     /// Call this for every request that shows that the member is alive.
     void restartSession(Shard shard, String groupId, ConsumerMember member) {
         ConsumerMember.ClassicMetadata classic = member.metadata().classic();
-        String setting = classic == null ? "consumer.session.timeout.ms" : "session.timeout.ms";
-        int ms = classic == null ? config.sessionTimeoutMs(groupId) : classic.sessionTimeoutMs();
+        MembershipConfig ofType = config.forTypeOf(shard.membership(groupId));
+        String setting = classic == null ? ofType.sessionTimeoutName() : "session.timeout.ms";
+        int ms = classic == null ? ofType.sessionTimeoutMs(groupId) : classic.sessionTimeoutMs();
         Timers.Key key = new Timers.Key(groupId, Kind.SESSION, member.memberId());
         schedule(shard, key, ms, null, new Reason.MemberSessionTimedOut(setting, ms));
     }

@@ -1,6 +1,7 @@
 package dev.vitrine.group;
 
 import dev.vitrine.env.Clock;
+import dev.vitrine.group.membership.Membership;
 import dev.vitrine.group.request.GroupRequestException;
 
 import org.apache.kafka.common.protocol.Errors;
@@ -9,20 +10,20 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Runs the decisions about groups of the consumer protocol, one at a time for each group
-/// ([PerGroupQueue]).
+/// Runs the decisions about groups of the consumer protocol and share groups, one at a time for
+/// each group ([PerKeyQueue]).
 ///
 /// A decision depends only on committed state. Its records are appended as one batch. When the
 /// batch is committed, the records are replayed, the answer is sent, and the next decision runs.
 final class Decisions {
-    private final ConsumerGroupConfig config;
+    private final GroupConfig config;
     private final Clock clock;
     private final AnswerDeadlines deadlines;
     private final Migration migration;
     private final GroupEvents events;
 
     Decisions(
-            ConsumerGroupConfig config,
+            GroupConfig config,
             Clock clock,
             AnswerDeadlines deadlines,
             Migration migration,
@@ -35,7 +36,8 @@ final class Decisions {
     }
 
     /// @param onRejected gets the error, and a message if there is one
-    <T> void submit(
+    /// @return false if too many decisions wait, so that this one never runs
+    <T> boolean submit(
             Shard shard,
             String groupId,
             Supplier<Decision<T>> decision,
@@ -61,6 +63,7 @@ final class Decisions {
         if (!accepted) {
             rejectInTime.accept(Errors.COORDINATOR_NOT_AVAILABLE, null);
         }
+        return accepted;
     }
 
     interface RejectionHandler {
@@ -100,7 +103,7 @@ final class Decisions {
                     if (error == Errors.NONE) {
                         decided.records().forEach(r -> shard.replay(r, clock.dateMs()));
                         decided.then().run();
-                        emit(shard.consumer(groupId));
+                        emit(shard.membership(groupId));
                         reply.accept(decided.answer());
                     } else {
                         migration.undo(shard, groupId);
@@ -110,9 +113,9 @@ final class Decisions {
                 });
     }
 
-    private void emit(@Nullable ConsumerGroup group) {
+    private void emit(@Nullable Membership group) {
         if (group != null) {
-            events.changed(group, config.assignor(group.preferredAssignor()).name());
+            events.changed(group, config.assignorName(group));
         }
     }
 }

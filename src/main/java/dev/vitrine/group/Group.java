@@ -2,11 +2,11 @@ package dev.vitrine.group;
 
 import java.util.OptionalLong;
 
-/// A group of either protocol.
-sealed interface Group permits ClassicGroup, ConsumerGroup {
+/// A group of any type.
+sealed interface Group permits ClassicGroup, ConsumerGroup, ShareGroup {
     String groupId();
 
-    /// `classic` or `consumer`, as in ListGroups.
+    /// `classic`, `consumer` or `share`, as in ListGroups.
     String type();
 
     /// The protocol type, as in ListGroups: `consumer` for consumers, empty for a group that never

@@ -2,6 +2,10 @@ package dev.vitrine.group;
 
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
+import dev.vitrine.group.membership.Membership;
+import dev.vitrine.group.membership.MembershipConfig;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Collections;
 import java.util.function.Function;
@@ -29,7 +33,8 @@ public record GroupConfig(
         int offsetCommitTimeoutMs,
         long offsetsRetentionMs,
         long offsetsRetentionCheckMs,
-        ConsumerGroupConfig consumer) {
+        ConsumerGroupConfig consumer,
+        ShareGroupConfig share) {
 
     private static final long MS_PER_MINUTE = 60_000;
 
@@ -71,6 +76,15 @@ public record GroupConfig(
                 settings.intOf(BrokerSettings.OFFSET_COMMIT_TIMEOUT_MS),
                 settings.intOf(BrokerSettings.OFFSETS_RETENTION_MINUTES) * MS_PER_MINUTE,
                 settings.longOf(BrokerSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS),
-                ConsumerGroupConfig.of(settings, ofGroup));
+                ConsumerGroupConfig.of(settings, ofGroup),
+                new ShareGroupConfig(settings, ofGroup));
+    }
+
+    MembershipConfig forTypeOf(@Nullable Membership group) {
+        return group instanceof ShareGroup ? share : consumer;
+    }
+
+    String assignorName(Membership group) {
+        return forTypeOf(group).assignor(group.preferredAssignor()).name();
     }
 }

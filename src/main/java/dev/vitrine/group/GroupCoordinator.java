@@ -8,6 +8,7 @@ import dev.vitrine.env.Invariant;
 import dev.vitrine.env.Node;
 import dev.vitrine.event.Event;
 import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.membership.Membership;
 import dev.vitrine.group.record.GroupRecord;
 import dev.vitrine.group.request.ConsumerGroupHeartbeat;
 import dev.vitrine.group.request.DescribedConsumerGroup;
@@ -27,6 +28,7 @@ import dev.vitrine.group.request.OffsetFetch;
 import dev.vitrine.group.request.OffsetFetchResult;
 import dev.vitrine.group.request.SyncGroup;
 import dev.vitrine.group.request.SyncGroupResult;
+import dev.vitrine.share.state.StateStore;
 
 import org.apache.kafka.common.protocol.Errors;
 
@@ -66,6 +68,8 @@ public final class GroupCoordinator implements Coordinator {
     private final OffsetExpiry expiry;
     private final ConsumerGroups consumers;
     private final ClassicMembersOfConsumerGroup classicMembers;
+    private final ShareGroupStates shareStates;
+    private final ShareGroups shareGroups;
 
     /// The partitions that this broker leads, by number.
     private final TreeMap<Integer, Shard> shards = new TreeMap<>();
@@ -80,7 +84,8 @@ public final class GroupCoordinator implements Coordinator {
             Environment env,
             TopicCatalog catalog,
             Consumer<Event> events,
-            OffsetsLog log) {
+            OffsetsLog log,
+            StateStore shareStore) {
         this.config = config;
         this.clock = env.clock();
         this.log = log;
@@ -98,6 +103,16 @@ public final class GroupCoordinator implements Coordinator {
                 new ClassicMembersOfConsumerGroup(config.consumer(), clock, catalog, consumers);
         this.deletions = new OffsetDeletions(clock, rebalance, consumers, deadlines, this.events);
         this.expiry = new OffsetExpiry(config, clock, deletions);
+        this.shareStates =
+                new ShareGroupStates(catalog, consumers.decisions, shareStore, this.events);
+        this.shareGroups =
+                new ShareGroups(
+                        config.share(), clock, catalog, this::withShard, consumers, shareStates);
+    }
+
+    /// Takes the requests that only share groups have.
+    public ShareGroups shareGroups() {
+        return shareGroups;
     }
 
     // ---- partitions -----------------------------------------------------------------------------
@@ -176,7 +191,8 @@ public final class GroupCoordinator implements Coordinator {
                     rebalance.onLoaded(classic);
                     events.changed(classic);
                 }
-                case ConsumerGroup consumer -> consumers.onLoaded(shard, consumer);
+                case Membership members ->
+                        consumers.onLoaded(shard, members, config.assignorName(members));
             }
             shard.emitOffsets(group.groupId(), events);
         }
@@ -201,7 +217,7 @@ public final class GroupCoordinator implements Coordinator {
         for (Group group : List.copyOf(shard.groups.values())) {
             switch (group) {
                 case ClassicGroup classic -> rebalance.end(classic, Errors.NOT_COORDINATOR);
-                case ConsumerGroup consumer -> consumers.end(consumer);
+                case Membership members -> consumers.end(members);
             }
             events.handedOver(group.groupId());
         }
@@ -468,7 +484,16 @@ public final class GroupCoordinator implements Coordinator {
                             reply.accept(Collections.unmodifiableSortedMap(results));
                         }
                     };
-            withShard(groupId, shard -> deletions.deleteGroup(shard, groupId, done), done);
+            withShard(
+                    groupId,
+                    shard -> {
+                        if (shard.isShareGroup(groupId)) {
+                            shareStates.deleteGroup(shard, groupId, done);
+                        } else {
+                            deletions.deleteGroup(shard, groupId, done);
+                        }
+                    },
+                    done);
         }
     }
 
@@ -483,7 +508,8 @@ public final class GroupCoordinator implements Coordinator {
                         described.add(
                                 switch (group) {
                                     case ClassicGroup classic -> Descriptions.of(classic);
-                                    case ConsumerGroup _ -> Descriptions.notClassic(groupId);
+                                    case ConsumerGroup _, ShareGroup _ ->
+                                            Descriptions.notClassic(groupId);
                                     case null -> Descriptions.notFound(groupId);
                                 });
                     },

@@ -5,6 +5,7 @@ import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.group.assignor.TopicCatalog;
+import dev.vitrine.group.membership.Membership;
 import dev.vitrine.group.membership.Subscriptions;
 import dev.vitrine.group.record.ConsumerMember;
 import dev.vitrine.group.record.GroupRecord;
@@ -59,7 +60,7 @@ final class GroupEvents {
             int epoch, int targetEpoch, SortedMap<String, ConsumerMember> members) {
         static final EmittedConsumerGroup NOTHING = new EmittedConsumerGroup(1, 1, new TreeMap<>());
 
-        static EmittedConsumerGroup of(ConsumerGroup group) {
+        static EmittedConsumerGroup of(Membership group) {
             SortedMap<String, ConsumerMember> members = new TreeMap<>();
             group.members().forEach(m -> members.put(m.memberId(), m));
             return new EmittedConsumerGroup(group.epoch(), group.targetEpoch(), members);
@@ -97,7 +98,7 @@ final class GroupEvents {
             }
         }
         emitTopics(id, topics(group));
-        emit(group, now);
+        emit(group.groupId(), group.type(), now);
     }
 
     /// The last member of the consumer protocol left, and the group became a classic one. Emits the
@@ -116,7 +117,7 @@ final class GroupEvents {
     /// Emits the state of a group that was loaded from the log.
     void loaded(ClassicGroup group) {
         subscribedTopics.changes(group.groupId(), topics(group));
-        emit(group, stateOf(group));
+        emit(group.groupId(), group.type(), stateOf(group));
     }
 
     private void emitTopics(String group, SortedSet<String> topics) {
@@ -185,16 +186,16 @@ final class GroupEvents {
         leaving.remove(memberId);
     }
 
-    private void emit(Group group, EmittedState now) {
-        if (now.equals(emittedStates.put(group.groupId(), now))) {
+    private void emit(String groupId, String type, EmittedState now) {
+        if (now.equals(emittedStates.put(groupId, now))) {
             return;
         }
         events.accept(
                 new Event.GroupChanged(
                         nodeId,
                         clock.nowMs(),
-                        group.groupId(),
-                        group.type(),
+                        groupId,
+                        type,
                         now.state,
                         now.generation,
                         now.assignor,
@@ -203,7 +204,7 @@ final class GroupEvents {
     }
 
     /// Emits all changes of a group of the consumer protocol since the last call.
-    void changed(ConsumerGroup group, String assignor) {
+    void changed(Membership group, String assignor) {
         String id = group.groupId();
         long nowMs = clock.nowMs();
         EmittedConsumerGroup before =
@@ -246,7 +247,7 @@ final class GroupEvents {
     }
 
     /// Emits the state of a group that was loaded from the log.
-    void loaded(ConsumerGroup group, String assignor) {
+    void loaded(Membership group, String assignor) {
         subscribedTopics.changes(group.groupId(), topics(group));
         emittedConsumerGroups.put(group.groupId(), EmittedConsumerGroup.of(group));
         emitState(group, assignor);
@@ -266,7 +267,7 @@ final class GroupEvents {
                         byTopicName(current.pendingRevocation().keySet())));
     }
 
-    private void emitState(ConsumerGroup group, String assignor) {
+    private void emitState(Membership group, String assignor) {
         EmittedState now =
                 new EmittedState(
                         group.stateName(),
@@ -281,7 +282,7 @@ final class GroupEvents {
                                                 m.metadata().clientHost(),
                                                 byTopicName(m.owned())))
                                 .toList());
-        emit(group, now);
+        emit(group.groupId(), group.type(), now);
     }
 
     private SortedMap<String, List<Integer>> byTopicName(Collection<PartitionId> partitions) {
@@ -367,7 +368,7 @@ final class GroupEvents {
         return topics == null ? Collections.emptySortedSet() : topics;
     }
 
-    private static SortedSet<String> topics(ConsumerGroup group) {
+    private static SortedSet<String> topics(Membership group) {
         return Subscriptions.of(group.members(), group.regexes());
     }
 

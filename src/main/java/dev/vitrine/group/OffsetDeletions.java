@@ -95,6 +95,7 @@ final class OffsetDeletions {
                         ? Errors.NONE
                         : Errors.NON_EMPTY_GROUP;
             }
+            case ShareGroup _ -> Errors.GROUP_ID_NOT_FOUND;
             case null -> Errors.GROUP_ID_NOT_FOUND;
         };
     }

@@ -59,6 +59,8 @@ final class OffsetExpiry {
                     deletions.end(shard, classic, expired, NOTHING_LEFT, _ -> {});
                 }
             }
+            // As in Kafka, a share group never expires.
+            case ShareGroup _ -> {}
             case ConsumerGroup consumer -> {
                 if (consumer.isEmpty()) {
                     deletions.end(shard, consumer, NOTHING_LEFT);

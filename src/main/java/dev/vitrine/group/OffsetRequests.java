@@ -110,7 +110,8 @@ final class OffsetRequests {
         if (!shard.mayWrite(request.groupId())) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }
-        if (group == null && request.generationId() >= 0) {
+        if (group == null
+                && (request.generationId() >= 0 || shard.isShareGroup(request.groupId()))) {
             return Errors.GROUP_ID_NOT_FOUND;
         }
         if (group == null) {

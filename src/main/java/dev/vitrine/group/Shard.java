@@ -2,14 +2,18 @@ package dev.vitrine.group;
 
 import dev.vitrine.coordinator.Coordinator;
 import dev.vitrine.coordinator.CoordinatorShard;
+import dev.vitrine.coordinator.PerKeyQueue;
 import dev.vitrine.coordinator.TransactionalProducer;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.group.membership.Membership;
 import dev.vitrine.group.record.ConsumerGroupRecord;
 import dev.vitrine.group.record.GroupRecord;
 import dev.vitrine.group.record.GroupRecord.GroupForgotten;
 import dev.vitrine.group.record.GroupRecord.GroupStored;
 import dev.vitrine.group.record.GroupRecord.OffsetCommitted;
 import dev.vitrine.group.record.GroupRecord.OffsetForgotten;
+import dev.vitrine.group.record.ShareGroupRecord;
+import dev.vitrine.group.request.GroupRequestException;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +32,7 @@ final class Shard extends CoordinatorShard {
     final TreeMap<String, Group> groups = new TreeMap<>();
 
     /// The decisions about groups of the consumer protocol.
-    final PerGroupQueue queue = new PerGroupQueue();
+    final PerKeyQueue queue = new PerKeyQueue();
 
     /// By group id. Offsets can exist before or after their group's record. A group with offsets
     /// but no record is an empty classic group.
@@ -46,7 +50,7 @@ final class Shard extends CoordinatorShard {
     @Nullable ClassicGroup classic(String groupId) {
         return switch (groups.get(groupId)) {
             case ClassicGroup group -> group;
-            case ConsumerGroup _ -> null;
+            case ConsumerGroup _, ShareGroup _ -> null;
             case null -> null;
         };
     }
@@ -55,9 +59,26 @@ final class Shard extends CoordinatorShard {
     @Nullable ConsumerGroup consumer(String groupId) {
         return switch (groups.get(groupId)) {
             case ConsumerGroup group -> group;
-            case ClassicGroup _ -> null;
+            case ClassicGroup _, ShareGroup _ -> null;
             case null -> null;
         };
+    }
+
+    /// The group of the consumer protocol or the share group with that id; null if there is none.
+    @Nullable Membership membership(String groupId) {
+        return groups.get(groupId) instanceof Membership group ? group : null;
+    }
+
+    boolean isShareGroup(String groupId) {
+        return groups.get(groupId) instanceof ShareGroup;
+    }
+
+    /// @throws GroupRequestException if there is no room for another group
+    void rejectIfFull() {
+        if (groups.size() >= GroupConfig.GROUPS_MAX) {
+            throw new GroupRequestException(
+                    Errors.COORDINATOR_NOT_AVAILABLE, "There are too many groups here already.");
+        }
     }
 
     @Nullable GroupOffsets offsets(String groupId) {
@@ -179,6 +200,7 @@ final class Shard extends CoordinatorShard {
                 }
             }
             case ConsumerGroupRecord r -> replay(r);
+            case ShareGroupRecord r -> replay(r);
         }
     }
 
@@ -218,6 +240,20 @@ final class Shard extends CoordinatorShard {
         group.replay(record);
         if (record instanceof ConsumerGroupRecord.EpochForgotten) {
             groups.remove(record.group());
+        }
+    }
+
+    /// The same for a share group.
+    private void replay(ShareGroupRecord record) {
+        if (!isShareGroup(record.group()) && record.value() != null) {
+            groups.put(record.group(), new ShareGroup(record.group()));
+        }
+        if (groups.get(record.group()) instanceof ShareGroup group) {
+            group.replay(record);
+            if (record
+                    instanceof ShareGroupRecord.OfMembers(ConsumerGroupRecord.EpochForgotten _)) {
+                groups.remove(record.group());
+            }
         }
     }
 }

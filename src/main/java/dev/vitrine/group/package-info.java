@@ -24,7 +24,7 @@
 /// 9. `ConsumerGroup` and [dev.vitrine.group.record.ConsumerMember] are the state of a group, with
 ///    its three epochs.
 /// 10. `ConsumerGroups` handles heartbeats, and fences members that miss a deadline.
-/// 11. `Decisions` and `PerGroupQueue` run one decision at a time for each group.
+/// 11. `Decisions` and `PerKeyQueue` run one decision at a time for each group.
 /// 12. `MemberUpdate` is such a decision, from a heartbeat to the new records.
 /// 13. `Assignor` computes the target assignment (`UniformAssignor`, `RangeAssignor`).
 /// 14. `Reconciliation` moves one member a step towards it.

@@ -49,7 +49,8 @@ public final class RecordingFile {
     /// - 8: has `SegmentsChanged`, a producer's newest records, and whether a client crashed
     /// - 9: has the `sender` of a request
     /// - 10: has `CountsChanged`
-    static final int VERSION = 10;
+    /// - 11: has logins, ACLs, quotas and share groups
+    static final int VERSION = 11;
 
     /// The oldest version that can be read: the first release.
     static final int OLDEST = 3;

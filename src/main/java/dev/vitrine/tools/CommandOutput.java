@@ -55,7 +55,7 @@ public record CommandOutput(
                 same.replace(value.from(), value.to(), now + " ".repeat(missing));
             }
         }
-        return command.tool() == Tool.CONSOLE_CONSUMER
+        return command.tool().isConsumer()
                 ? same.toString().replaceFirst("^(\\w+Time:)\\d+", "$1…")
                 : same.toString();
     }

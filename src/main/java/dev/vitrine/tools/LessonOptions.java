@@ -78,6 +78,17 @@ public final class LessonOptions {
                                     + " all-topics members offsets state verbose dry-run execute"
                                     + " to-earliest to-latest to-current",
                             "group topic to-offset shift-by");
+            case CONSOLE_SHARE_CONSUMER ->
+                    Options.of(
+                            "reject release",
+                            "topic group max-messages timeout-ms formatter-property"
+                                    + " command-property");
+            case SHARE_GROUPS ->
+                    Options.of(
+                            "list describe delete delete-offsets reset-offsets all-groups"
+                                    + " all-topics members offsets state verbose dry-run execute"
+                                    + " to-earliest to-latest",
+                            "group topic");
             case CONFIGS ->
                     Options.of(
                             "describe alter all entity-default",
@@ -130,12 +141,12 @@ public final class LessonOptions {
                                         String.join(", ", names(tool))));
             }
         }
-        if (tool == Tool.CONSOLE_CONSUMER
+        if (tool.isConsumer()
                 && command.value("--max-messages").isEmpty()
                 && command.value("--timeout-ms").isEmpty()) {
             throw new IllegalArgumentException(
-                    "in a lesson, kafka-console-consumer needs --max-messages or --timeout-ms, so"
-                            + " that it ends");
+                    "in a lesson, %s needs --max-messages or --timeout-ms, so that it ends"
+                            .formatted(tool.script()));
         }
     }
 

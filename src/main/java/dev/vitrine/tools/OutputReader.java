@@ -36,6 +36,10 @@ public final class OutputReader {
             Pattern.compile("configs? for (topic|broker|group) (\\S+)");
     private static final Pattern SETTING = Pattern.compile(" +(([\\w.]+)=\\S*) sensitive=");
 
+    /// The other columns of `kafka-share-groups` do not mean what they mean for a consumer group.
+    private static final List<Field> OF_SHARE_GROUPS =
+            List.of(Field.TOPIC, Field.PARTITION, Field.COORDINATOR, Field.CONSUMER_ID);
+
     private final ToolCommand command;
 
     /// The headings of the table that is being read.
@@ -71,8 +75,12 @@ public final class OutputReader {
         switch (command.tool()) {
             case TOPICS -> readTopics(line, row);
             case CONSUMER_GROUPS -> readGroups(line, row);
+            case SHARE_GROUPS -> {
+                readGroups(line, row);
+                row.found.removeIf(value -> !OF_SHARE_GROUPS.contains(value.field()));
+            }
             case GET_OFFSETS -> readOffset(line, row);
-            case CONSOLE_CONSUMER -> readRecord(line, row);
+            case CONSOLE_CONSUMER, CONSOLE_SHARE_CONSUMER -> readRecord(line, row);
             case CONFIGS -> readSetting(line, row);
             case LEADER_ELECTION, REASSIGN_PARTITIONS -> {
                 return partitionsIn(line);

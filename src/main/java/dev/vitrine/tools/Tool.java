@@ -13,6 +13,8 @@ public enum Tool {
     CONSOLE_PRODUCER("ConsoleProducer"),
     CONSOLE_CONSUMER("consumer.ConsoleConsumer"),
     CONSUMER_GROUPS("consumer.group.ConsumerGroupCommand"),
+    CONSOLE_SHARE_CONSUMER("consumer.ConsoleShareConsumer"),
+    SHARE_GROUPS("consumer.group.ShareGroupCommand"),
     CONFIGS("ConfigCommand"),
     GET_OFFSETS("GetOffsetShell"),
     REASSIGN_PARTITIONS("reassign.ReassignPartitionsCommand"),
@@ -52,6 +54,8 @@ public enum Tool {
                         "console-producer --topic " + topic,
                         "console-consumer --topic " + topic + " --from-beginning",
                         "consumer-groups --describe --all-groups",
+                        "console-share-consumer --topic " + topic,
+                        "share-groups --describe --all-groups",
                         "get-offsets --topic " + topic,
                         "configs --describe --entity-type topics --entity-name " + topic,
                         "leader-election --election-type preferred --all-topic-partitions",
@@ -71,6 +75,11 @@ public enum Tool {
     /// `kafka-console-producer`
     public String script() {
         return PREFIX + word();
+    }
+
+    /// Whether it prints records until it is stopped.
+    boolean isConsumer() {
+        return this == CONSOLE_CONSUMER || this == CONSOLE_SHARE_CONSUMER;
     }
 
     String mainClass() {

@@ -16,6 +16,9 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.VoteRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /// A short description of a message, for a label on a picture.
 public final class RequestSummary {
@@ -49,6 +53,11 @@ public final class RequestSummary {
     /// @param topics the topics without partitions, the first [Event#PARTITIONS_NAMED_MAX] of them
     public record About(
             String text, Map<String, List<Integer>> partitions, String group, List<String> topics) {
+        /// The same partitions, for a group.
+        public About inGroup(@Nullable String id) {
+            return new About(text, partitions, id == null ? "" : id, topics);
+        }
+
         static About text(String text) {
             return new About(text, Collections.emptyMap(), "", List.of());
         }
@@ -112,6 +121,16 @@ public final class RequestSummary {
                                     : fetch.groups().getFirst().groupId());
             case MetadataRequestData metadata -> topics(metadata);
             case ConsumerGroupHeartbeatRequestData heartbeat -> About.group(heartbeat.groupId());
+            case ShareGroupHeartbeatRequestData heartbeat -> About.group(heartbeat.groupId());
+            case ShareAcknowledgeRequestData acknowledge -> {
+                Names names = new Names();
+                for (var topic : acknowledge.topics()) {
+                    topic.partitions()
+                            .forEach(p ->
+                                    names.add(nameOf.apply(topic.topicId()), p.partitionIndex()));
+                }
+                yield names.about().inGroup(acknowledge.groupId());
+            }
             case FindCoordinatorRequestData find -> coordinator(find);
             case CreateTopicsRequestData create ->
                     About.topics(create.topics().stream().map(CreatableTopic::name).toList());
@@ -161,12 +180,29 @@ public final class RequestSummary {
 
     /// The size of the records in a response, in bytes.
     public static int recordBytes(ApiMessage response) {
+        if (response instanceof ShareFetchResponseData fetch) {
+            return partitions(fetch)
+                    .mapToInt(p -> p.records() == null ? 0 : p.records().sizeInBytes())
+                    .sum();
+        }
         return sum(response, BaseRecords::sizeInBytes);
     }
 
-    /// The number of records in a response, according to its batch headers. Markers are none.
+    /// The number of records in a response, according to its batch headers. Markers are none. For a
+    /// share group, the acquired offsets.
     public static int records(ApiMessage response) {
+        if (response instanceof ShareFetchResponseData fetch) {
+            return partitions(fetch)
+                    .flatMap(p -> p.acquiredRecords().stream())
+                    .mapToInt(range -> (int) (range.lastOffset() - range.firstOffset() + 1))
+                    .sum();
+        }
         return sum(response, RequestSummary::count);
+    }
+
+    private static Stream<ShareFetchResponseData.PartitionData> partitions(
+            ShareFetchResponseData fetch) {
+        return fetch.responses().stream().flatMap(topic -> topic.partitions().stream());
     }
 
     private static int sum(ApiMessage response, ToIntFunction<BaseRecords> of) {

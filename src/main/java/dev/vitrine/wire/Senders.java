@@ -14,6 +14,9 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -53,6 +56,11 @@ public final class Senders {
             case HeartbeatRequestData r -> Sender.member(r.memberId());
             case OffsetCommitRequestData r -> Sender.member(r.memberId());
             case ConsumerGroupHeartbeatRequestData r -> Sender.member(r.memberId());
+            case ShareGroupHeartbeatRequestData r -> Sender.member(r.memberId());
+            case ShareFetchRequestData r ->
+                    Sender.member(Objects.requireNonNullElse(r.memberId(), ""));
+            case ShareAcknowledgeRequestData r ->
+                    Sender.member(Objects.requireNonNullElse(r.memberId(), ""));
             default -> null;
         };
     }

@@ -84,7 +84,8 @@ final class CoordinatorPartitionsTest {
                                     records.stream()
                                             .map(each -> new StoredRecord(each.key(), each.value()))
                                             .toList(),
-                                    done));
+                                    done),
+                    (_, _) -> {});
 
     CoordinatorPartitionsTest() {
         offsets.coordinate(groups);

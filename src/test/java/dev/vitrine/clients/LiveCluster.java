@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaFuture;
@@ -155,6 +156,24 @@ public final class LiveCluster implements AutoCloseable {
         config.put("auto.offset.reset", "earliest");
         config.putIfAbsent("enable.auto.commit", false);
         return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+    }
+
+    /// It takes one record at a time, and acknowledges it explicitly.
+    KafkaShareConsumer<String, String> shareConsumer(String group) {
+        return new KafkaShareConsumer<>(
+                client(
+                        "group.id",
+                        group,
+                        "share.acknowledgement.mode",
+                        "explicit",
+                        "share.acquire.mode",
+                        "record_limit",
+                        "max.poll.records",
+                        1,
+                        "fetch.max.wait.ms",
+                        50),
+                new StringDeserializer(),
+                new StringDeserializer());
     }
 
     void createTopic(String name, int partitions, int replicas)

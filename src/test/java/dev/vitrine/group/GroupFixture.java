@@ -102,7 +102,8 @@ final class GroupFixture {
                         topics,
                         events::add,
                         (partition, producer, records, done) ->
-                                pending.add(new Pending(records, producer, done)));
+                                pending.add(new Pending(records, producer, done)),
+                        (_, _) -> {});
         coordinator.setPartitionCount(1);
         coordinator.onElected(PARTITION, leaderEpoch);
     }

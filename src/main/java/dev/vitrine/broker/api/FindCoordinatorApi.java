@@ -2,6 +2,7 @@ package dev.vitrine.broker.api;
 
 import dev.vitrine.controller.BrokerRegistration;
 import dev.vitrine.controller.PartitionRegistration;
+import dev.vitrine.share.state.SharePartitionKey;
 
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -18,11 +19,12 @@ import java.util.Optional;
 ///   COORDINATOR_NOT_AVAILABLE.
 /// - An answer has an error message below version 4, where it has only one error, and for an
 ///   unknown type of coordinator.
-/// - Left out: share groups; a request for their coordinators is INVALID_REQUEST.
+/// - From version 6 on it finds the share coordinator for `group:topicId:partition`.
 public final class FindCoordinatorApi implements Handler {
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
+    private static final short SHARE_SINCE = 6;
 
     private final MetadataView metadata;
     private final TopicCreation creation;
@@ -34,7 +36,7 @@ public final class FindCoordinatorApi implements Handler {
 
     @Override
     public ApiSupport support() {
-        return ApiSupport.simplified(ApiKeys.FIND_COORDINATOR, 0, 6, "no share groups");
+        return ApiSupport.real(ApiKeys.FIND_COORDINATOR, 0, 6);
     }
 
     @Override
@@ -43,14 +45,14 @@ public final class FindCoordinatorApi implements Handler {
         if (call.version() >= 4) {
             FindCoordinatorResponseData body = new FindCoordinatorResponseData();
             for (String key : request.coordinatorKeys()) {
-                Coordinator found = find(request.keyType(), key);
+                Coordinator found = find(call.version(), request.keyType(), key);
                 body.coordinators()
                         .add(found.setErrorMessage(isKnown(request) ? "" : found.errorMessage()));
             }
             call.reply(body);
             return;
         }
-        Coordinator found = find(request.keyType(), request.key());
+        Coordinator found = find(call.version(), request.keyType(), request.key());
         call.reply(
                 new FindCoordinatorResponseData()
                         .setErrorCode(found.errorCode())
@@ -64,10 +66,17 @@ public final class FindCoordinatorApi implements Handler {
         return request.keyType() >= GROUP && request.keyType() <= SHARE;
     }
 
-    private Coordinator find(byte keyType, String key) {
+    private Coordinator find(short version, byte keyType, String key) {
         return switch (keyType) {
             case GROUP -> ofTopic(MetadataView.OFFSETS_TOPIC, key);
             case TRANSACTION -> ofTopic(MetadataView.TRANSACTIONS_TOPIC, key);
+            case SHARE ->
+                    SharePartitionKey.parse(key)
+                            .filter(_ -> version >= SHARE_SINCE)
+                            .map(valid ->
+                                    ofTopic(MetadataView.SHARE_STATE_TOPIC, valid.coordinatorKey())
+                                            .setKey(key))
+                            .orElseGet(() -> none(key, Errors.INVALID_REQUEST));
             default -> none(key, Errors.INVALID_REQUEST);
         };
     }

@@ -5,6 +5,7 @@ import dev.vitrine.config.TopicSettings;
 import dev.vitrine.controller.BrokerRegistration;
 import dev.vitrine.controller.ClusterImage;
 import dev.vitrine.controller.ResourceType;
+import dev.vitrine.share.state.SharePartitionKey;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -24,6 +25,9 @@ public final class MetadataView {
 
     /// The topic with the state of transactional ids.
     public static final String TRANSACTIONS_TOPIC = Topic.TRANSACTION_STATE_TOPIC_NAME;
+
+    /// The topic with the progress of share groups.
+    public static final String SHARE_STATE_TOPIC = Topic.SHARE_GROUP_STATE_TOPIC_NAME;
 
     private final int nodeId;
     private final String clusterId;
@@ -108,6 +112,12 @@ public final class MetadataView {
     /// A topic's name, from the name or the id in a request; empty when unknown.
     Optional<String> topicName(String name, Uuid id) {
         return name.isEmpty() ? image.topicName(id) : image.topicId(name).map(known -> name);
+    }
+
+    /// The topic of a share partition; empty when the partition does not exist.
+    public Optional<String> topicOf(SharePartitionKey key) {
+        return image.topicName(key.topicId())
+                .filter(name -> image.partition(name, key.partition()).isPresent());
     }
 
     /// The error for a partition that has no replica on this broker.

@@ -81,7 +81,7 @@ public final class TopicCreation {
                 : Errors.INVALID_TOPIC_EXCEPTION;
     }
 
-    void create(String name) {
+    public void create(String name) {
         create(List.of(name));
     }
 

@@ -12,11 +12,12 @@ import java.util.TreeSet;
 
 /// Distributes partitions among the members of a group, on the server (KIP-848). A pure function:
 /// the same members, topics and previous assignment give the same assignment.
-public sealed interface Assignor permits UniformAssignor, RangeAssignor {
+public sealed interface Assignor permits UniformAssignor, RangeAssignor, SimpleAssignor {
     /// The name in `group.consumer.assignors` and in requests.
     String name();
 
-    /// Assigns every partition of every subscribed topic to one of the topic's subscribers.
+    /// Assigns every partition of every subscribed topic to subscribers of the topic: in a consumer
+    /// group to exactly one.
     ///
     /// @return the partitions of each member, with an entry for every member
     SortedMap<String, SortedSet<PartitionId>> assign(GroupSpec spec);

@@ -1,7 +1,7 @@
 package dev.vitrine.group.membership;
 
 /// The states of a group of the consumer protocol. They follow from its epochs and members.
-enum ConsumerGroupState {
+public enum ConsumerGroupState {
     /// The group has no members, but may have offsets.
     EMPTY("Empty"),
     /// The target assignment is older than the group epoch.
@@ -20,7 +20,7 @@ enum ConsumerGroupState {
     }
 
     /// The state's name in ConsumerGroupDescribe and ListGroups.
-    String kafkaName() {
+    public String kafkaName() {
         return kafkaName;
     }
 }

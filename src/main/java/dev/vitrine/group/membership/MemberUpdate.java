@@ -209,6 +209,7 @@ public final class MemberUpdate {
                 member.isClassic()
                         ? subscriptionChanged
                         : topicsDiffer || regexResolved || assignorDiffers();
+        bump |= epoch == targetEpoch && group.hasUnassigned(catalog);
         if (bump || group.hasTopicsToCheck()) {
             long hash =
                     Subscriptions.hash(
@@ -291,7 +292,8 @@ public final class MemberUpdate {
             SortedSet<Uuid> topics =
                     Subscriptions.ids(Subscriptions.of(each, group.regexes()), catalog);
             topics.forEach(id ->
-                    catalog.byId(id).ifPresent(topic -> partitions.put(id, topic.partitions())));
+                    catalog.byId(id)
+                            .ifPresent(topic -> partitions.put(id, group.assignable(topic))));
             assignorMembers.put(
                     each.memberId(),
                     new Assignor.Member(

@@ -1,6 +1,7 @@
 package dev.vitrine.group.membership;
 
 import dev.vitrine.group.assignor.PartitionId;
+import dev.vitrine.group.assignor.TopicCatalog;
 import dev.vitrine.group.record.ConsumerGroupRecord;
 import dev.vitrine.group.record.ConsumerGroupRecord.CurrentForgotten;
 import dev.vitrine.group.record.ConsumerGroupRecord.CurrentStored;
@@ -83,6 +84,9 @@ public abstract class Membership {
 
     // ---- queries --------------------------------------------------------------------------------
 
+    /// The type of the group, as in ListGroups.
+    public abstract String type();
+
     public String groupId() {
         return groupId;
     }
@@ -159,6 +163,21 @@ public abstract class Membership {
     /// free.
     public @Nullable String owner(PartitionId id) {
         return owners.get(id);
+    }
+
+    /// How many partitions of a topic may be assigned, from the first on.
+    protected int assignable(TopicCatalog.Topic topic) {
+        return topic.partitions();
+    }
+
+    /// Whether partitions have become [#assignable] since the target assignment was computed.
+    protected boolean hasUnassigned(TopicCatalog catalog) {
+        return false;
+    }
+
+    /// The records of a decision, with the keys of this type of group.
+    public List<GroupRecord> stored(List<GroupRecord> records) {
+        return records;
     }
 
     public SortedMap<String, ResolvedRegex> regexes() {

@@ -1,11 +1,16 @@
 package dev.vitrine.group.membership;
 
 import dev.vitrine.group.assignor.Assignor;
-/// The settings of one type of group that decide about its assignments.
 
 import org.jspecify.annotations.Nullable;
 
+/// The settings of one type of group for its sessions and assignments.
 public interface MembershipConfig {
+    int sessionTimeoutMs(String groupId);
+
+    /// The name of that setting.
+    String sessionTimeoutName();
+
     /// The minimum time between two target assignments.
     int assignmentIntervalMs(String groupId);
 

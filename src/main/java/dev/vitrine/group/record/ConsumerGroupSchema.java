@@ -227,7 +227,7 @@ final class ConsumerGroupSchema {
 
     // ---- assignments ----------------------------------------------------------------------------
 
-    private static void writeTarget(SchemaWriter out, SortedSet<PartitionId> partitions) {
+    static void writeTarget(SchemaWriter out, SortedSet<PartitionId> partitions) {
         SortedMap<Uuid, SortedSet<Integer>> byTopic = ConsumerGroupRecord.byTopic(partitions);
         out.varint(byTopic.size() + 1);
         byTopic.forEach((topic, numbers) -> {
@@ -288,7 +288,7 @@ final class ConsumerGroupSchema {
     }
 
     /// @param epoch the member epoch; older records have no epochs of single partitions
-    private static SortedMap<PartitionId, Integer> readOwned(SchemaReader in, int epoch) {
+    static SortedMap<PartitionId, Integer> readOwned(SchemaReader in, int epoch) {
         SortedMap<PartitionId, Integer> owned = new TreeMap<>();
         int topics = in.arrayLength();
         for (int i = 0; i < topics; i++) {
@@ -320,12 +320,12 @@ final class ConsumerGroupSchema {
 
     // ---- parts ------------------------------------------------------------------------------
 
-    private static void writeStrings(SchemaWriter out, SortedSet<String> strings) {
+    static void writeStrings(SchemaWriter out, SortedSet<String> strings) {
         out.varint(strings.size() + 1);
         strings.forEach(out::compactString);
     }
 
-    private static SortedSet<String> readStrings(SchemaReader in) {
+    static SortedSet<String> readStrings(SchemaReader in) {
         SortedSet<String> strings = new TreeSet<>();
         int count = in.arrayLength();
         for (int i = 0; i < count; i++) {

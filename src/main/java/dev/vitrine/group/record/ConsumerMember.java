@@ -13,8 +13,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A member of a group of the consumer protocol (KIP-848): its metadata and its current assignment.
-/// Immutable. Each part is one record of `__consumer_offsets`.
+/// A member of a group of the consumer protocol (KIP-848) or of a share group: its metadata and its
+/// current assignment. Immutable. Each part is one record of `__consumer_offsets`.
 public record ConsumerMember(String memberId, Metadata metadata, Current current) {
     /// A member that is not in the group yet.
     public static ConsumerMember unknown(String memberId) {
@@ -44,6 +44,15 @@ public record ConsumerMember(String memberId, Metadata metadata, Current current
 
         public Metadata {
             topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
+        }
+
+        /// A member of a share group has only these.
+        public static Metadata ofShareGroup(
+                @Nullable String rackId,
+                String clientId,
+                String clientHost,
+                SortedSet<String> topics) {
+            return new Metadata(null, rackId, clientId, clientHost, topics, "", -1, null, null);
         }
     }
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// A record of `__consumer_offsets`, in Kafka's own schemas: a committed offset, a generation of a
-/// classic group, a record of a group of the consumer protocol ([ConsumerGroupRecord]), or a
-/// tombstone of one of these (a key without a value).
+/// classic group, a record of a group of the consumer protocol ([ConsumerGroupRecord]) or of a
+/// share group ([ShareGroupRecord]), or a tombstone of one of these (a key without a value).
 ///
 /// Kafka 4.4 writes an offset as key 1 with value version 4, and a classic group as key 2 with
 /// value version 3. Older versions of both can be read too.
@@ -19,7 +19,8 @@ public sealed interface GroupRecord
                 GroupRecord.OffsetForgotten,
                 GroupRecord.GroupStored,
                 GroupRecord.GroupForgotten,
-                ConsumerGroupRecord {
+                ConsumerGroupRecord,
+                ShareGroupRecord {
     /// The group id. It determines the partition that stores the record.
     String group();
 

@@ -47,6 +47,9 @@ final class GroupSchema {
             case OffsetForgotten r -> offsetKey(out, r.group(), r.topic(), r.partition());
             case GroupStored r -> out.int16(GROUP_KEY).string(r.group());
             case GroupForgotten r -> out.int16(GROUP_KEY).string(r.group());
+            case ShareGroupRecord r -> {
+                return ShareGroupSchema.key(r);
+            }
             case ConsumerGroupRecord r -> {
                 return ConsumerGroupSchema.key(r);
             }
@@ -59,6 +62,7 @@ final class GroupSchema {
             case OffsetCommitted r -> offsetValue(r);
             case GroupStored r -> groupValue(r);
             case ConsumerGroupRecord r -> ConsumerGroupSchema.value(r);
+            case ShareGroupRecord r -> ShareGroupSchema.value(r);
             case OffsetForgotten _, GroupForgotten _ -> null;
         };
     }
@@ -85,7 +89,10 @@ final class GroupSchema {
                             ? Optional.of(new GroupForgotten(group))
                             : readGroup(group, value);
                 }
-                default -> ConsumerGroupSchema.decode(kind, keyIn, value);
+                default ->
+                        ShareGroupSchema.hasKey(kind)
+                                ? ShareGroupSchema.decode(kind, keyIn, value)
+                                : ConsumerGroupSchema.decode(kind, keyIn, value);
             };
         } catch (BufferUnderflowException | SchemaReader.Malformed e) {
             return Optional.empty();

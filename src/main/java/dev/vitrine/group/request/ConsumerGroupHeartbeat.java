@@ -94,7 +94,7 @@ public record ConsumerGroupHeartbeat(
         }
     }
 
-    private static void rejectIf(boolean condition, String message) {
+    static void rejectIf(boolean condition, String message) {
         if (condition) {
             throw new GroupRequestException(Errors.INVALID_REQUEST, message);
         }

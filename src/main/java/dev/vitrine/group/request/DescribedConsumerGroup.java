@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.SortedSet;
 
-/// A group of the consumer protocol, as administrators see it.
+/// A group of the consumer protocol or a share group, as administrators see it.
 ///
 /// @param errorMessage null without an error, or when the error needs no explanation
 /// @param state Kafka's name of the state, empty with an error

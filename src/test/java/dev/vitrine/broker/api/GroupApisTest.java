@@ -452,7 +452,8 @@ final class GroupApisTest {
                         new Topics(),
                         event -> {},
                         (partition, producer, records, done) ->
-                                commits.add(() -> done.accept(Errors.NONE)));
+                                commits.add(() -> done.accept(Errors.NONE)),
+                        (_, _) -> {});
         coordinator.setPartitionCount(1);
         coordinator.onElected(0, 1);
         coordinator.loadComplete(0, 1);

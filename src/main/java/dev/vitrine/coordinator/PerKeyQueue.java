@@ -1,19 +1,18 @@
-package dev.vitrine.group;
+package dev.vitrine.coordinator;
 
 import java.util.ArrayDeque;
 import java.util.TreeMap;
 
-/// Runs tasks one at a time for each group. A decision about a group of the consumer protocol
-/// depends on committed state, so the next decision waits until the records of the last one are
-/// committed.
+/// Runs tasks one at a time for each key. A decision depends on committed state, so the next
+/// decision waits until the records of the last one are committed.
 ///
 /// Kafka decides on uncommitted state and reverts it if the write fails. In both designs the answer
 /// waits for the commit.
-final class PerGroupQueue {
-    /// The maximum number of waiting tasks of a group. Further ones are rejected.
-    static final int WAITING_MAX = GroupConfig.WRITES_IN_FLIGHT_MAX;
+public final class PerKeyQueue {
+    /// The maximum number of waiting tasks of a key. Further ones are rejected.
+    public static final int WAITING_MAX = 1_000;
 
-    /// By group id. Only groups with a running or waiting task have an entry.
+    /// By key. Only keys with a running or waiting task have an entry.
     private final TreeMap<String, TaskQueue> queues = new TreeMap<>();
 
     private static final class TaskQueue {
@@ -22,43 +21,43 @@ final class PerGroupQueue {
         /// Whether a task has begun and has not called [#finish] yet.
         boolean running;
 
-        /// Whether [#drain] is running for this group further up the call stack.
+        /// Whether [#drain] is running for this key further up the call stack.
         boolean draining;
     }
 
     /// A task calls [#finish] when it has ended, at once or later.
-    interface Task {
+    public interface Task {
         void run();
     }
 
-    /// Runs the task now, or after the earlier tasks of the group.
+    /// Runs the task now, or after the earlier tasks of the key.
     ///
     /// @return false when too many tasks wait already
-    boolean submit(String group, Task task) {
-        TaskQueue queue = queues.computeIfAbsent(group, _ -> new TaskQueue());
+    public boolean submit(String key, Task task) {
+        TaskQueue queue = queues.computeIfAbsent(key, _ -> new TaskQueue());
         if (queue.waiting.size() >= WAITING_MAX) {
             return false;
         }
         queue.waiting.add(task);
-        drain(group, queue);
+        drain(key, queue);
         return true;
     }
 
-    /// Whether a task of the group is running, which may still change the group.
-    boolean isBusy(String group) {
-        return queues.containsKey(group);
+    /// Whether a task of the key is running, which may still change the key.
+    public boolean isBusy(String key) {
+        return queues.containsKey(key);
     }
 
     /// The running task has ended.
-    void finish(String group) {
-        TaskQueue queue = queues.get(group);
+    public void finish(String key) {
+        TaskQueue queue = queues.get(key);
         if (queue != null) {
             queue.running = false;
-            drain(group, queue);
+            drain(key, queue);
         }
     }
 
-    private void drain(String group, TaskQueue queue) {
+    private void drain(String key, TaskQueue queue) {
         if (queue.draining) {
             return;
         }
@@ -69,7 +68,7 @@ final class PerGroupQueue {
         }
         queue.draining = false;
         if (!queue.running) {
-            queues.remove(group, queue);
+            queues.remove(key, queue);
         }
     }
 }

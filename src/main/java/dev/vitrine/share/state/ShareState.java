@@ -1,0 +1,44 @@
+package dev.vitrine.share.state;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// What is stored about a share partition, or a change of it.
+///
+/// @param stateEpoch the group epoch in which it was initialized; fences writes from before a reset
+/// @param leaderEpoch of the last leader that read it; fences the writes of earlier leaders
+/// @param startOffset the group is done with all records before it; [#UNKNOWN] at first
+/// @param completeCount how many later records it is done with, or [#UNKNOWN]
+public record ShareState(
+        int stateEpoch,
+        int leaderEpoch,
+        long startOffset,
+        int completeCount,
+        List<StateBatch> batches) {
+    public static final int UNKNOWN = -1;
+
+    /// Of a share partition that was never initialized.
+    public static final ShareState NONE = initial(0, UNKNOWN);
+
+    public ShareState {
+        batches = List.copyOf(batches);
+    }
+
+    static ShareState initial(int stateEpoch, long startOffset) {
+        return new ShareState(
+                stateEpoch, 0, startOffset, startOffset == UNKNOWN ? UNKNOWN : 0, List.of());
+    }
+
+    /// The state after a change. The start offset never goes back.
+    ShareState with(ShareState change) {
+        long start = Math.max(startOffset, change.startOffset);
+        int complete =
+                Math.max(
+                        startOffset == start ? completeCount : UNKNOWN,
+                        change.startOffset == start ? change.completeCount : UNKNOWN);
+        List<StateBatch> all = new ArrayList<>(batches);
+        all.addAll(change.batches);
+        return new ShareState(
+                stateEpoch, change.leaderEpoch, start, complete, StateBatch.combine(all, start));
+    }
+}
