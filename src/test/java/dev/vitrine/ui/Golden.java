@@ -32,6 +32,10 @@ public final class Golden {
     /// Between the pictures of a sheet.
     private static final int GAP = 4;
 
+    /// A TIFF compresses columns of this width. It finds what repeats from one line of text to the
+    /// next, so pictures of tables are much smaller than as PNG.
+    private static final int COLUMN = 256;
+
     private Golden() {}
 
     public static void check(String name, Image image) throws IOException {
@@ -45,7 +49,8 @@ public final class Golden {
                         + name
                         + ": it has the letters of FreeType, which JavaFX uses only on Linux;"
                         + " ExhibitsDataTest compares the drawings as data");
-        Path golden = GOLDENS.resolve(name + ".png");
+        Path tiled = GOLDENS.resolve(name + ".tiff");
+        Path golden = Files.exists(tiled) ? tiled : GOLDENS.resolve(name + ".png");
         if ("write".equals(System.getProperty("goldens"))) {
             writeSmall(got, golden);
             return;
@@ -73,10 +78,17 @@ public final class Golden {
 
     /// With the strongest compression, because each version stays in the repository.
     private static void writeSmall(BufferedImage picture, Path file) throws IOException {
-        ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
+        boolean isTiled = file.toString().endsWith(".tiff");
+        ImageWriter writer = ImageIO.getImageWritersByFormatName(isTiled ? "tiff" : "png").next();
         ImageWriteParam strongest = writer.getDefaultWriteParam();
         strongest.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
-        strongest.setCompressionQuality(0);
+        if (isTiled) {
+            strongest.setCompressionType("ZLib");
+            strongest.setTilingMode(ImageWriteParam.MODE_EXPLICIT);
+            strongest.setTiling(COLUMN, picture.getHeight(), 0, 0);
+        }
+        // The two writers count in opposite directions.
+        strongest.setCompressionQuality(isTiled ? 1 : 0);
         try (OutputStream bytes = Files.newOutputStream(file);
                 ImageOutputStream out = ImageIO.createImageOutputStream(bytes)) {
             writer.setOutput(out);

@@ -47,7 +47,8 @@ class GoldenFilesTest {
         List<String> moments = KeyMomentsTest.all().stream().map(id -> "moment-" + id).toList();
 
         assertThat(files(Golden.GOLDENS))
-                .map(file -> Golden.GOLDENS.relativize(file).toString().replace(".png", ""))
+                .map(file -> Golden.GOLDENS.relativize(file).toString())
+                .map(name -> name.replaceFirst("\\.(png|tiff)$", ""))
                 .filteredOn(name -> !moments.contains(name) && tests.indexOf('"' + name + '"') < 0)
                 .as("pictures that no test uses")
                 .isEmpty();
