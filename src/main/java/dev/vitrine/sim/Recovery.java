@@ -7,6 +7,7 @@ import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.sim.checks.ClusterView;
 import dev.vitrine.sim.checks.Invariants;
+import dev.vitrine.sim.clients.ShareMembers;
 import dev.vitrine.sim.clients.SimClient;
 import dev.vitrine.sim.clients.SimConsumer;
 import dev.vitrine.sim.clients.SimMember;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
 /// - Every transaction has ended, and every pipeline has processed all its inputs.
 /// - The consumers and the groups' members have read everything, and the members of each group
 ///   share all partitions in one generation.
+/// - A share group is done with all records.
 final class Recovery {
     /// The time limit for that, in virtual milliseconds.
     static final long WITHIN_MS = 60_000;
@@ -51,6 +53,7 @@ final class Recovery {
     private final List<Machine> readers;
     private final List<Machine> members;
     private final TransactionalClients transactional;
+    private final ShareMembers shareMembers;
 
     Recovery(
             World world,
@@ -59,7 +62,8 @@ final class Recovery {
             List<Machine> producers,
             List<Machine> readers,
             List<Machine> members,
-            TransactionalClients transactional) {
+            TransactionalClients transactional,
+            ShareMembers shareMembers) {
         this.world = world;
         this.options = options;
         this.invariants = invariants;
@@ -67,6 +71,7 @@ final class Recovery {
         this.readers = readers;
         this.members = members;
         this.transactional = transactional;
+        this.shareMembers = shareMembers;
     }
 
     /// @param topicsDone whether the administrator has finished all tasks
@@ -151,6 +156,9 @@ final class Recovery {
         }
         if (missing == null) {
             missing = missingAtReaders();
+        }
+        if (missing == null) {
+            missing = shareMembers.pending();
         }
         return missing == null ? missingInGroups() : missing;
     }

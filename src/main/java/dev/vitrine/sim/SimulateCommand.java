@@ -1,5 +1,6 @@
 package dev.vitrine.sim;
 
+import dev.vitrine.event.ShareChange;
 import dev.vitrine.sim.checks.CoverageCounts;
 import dev.vitrine.sim.faults.PlantedBug;
 import dev.vitrine.sim.world.Trace;
@@ -22,6 +23,7 @@ public final class SimulateCommand {
     /// @return the exit code: 0 when all invariants hold, 1 at the first violation
     public static int simulate(long from, long to, PrintStream out) {
         long events = 0;
+        SortedMap<ShareChange, Long> shared = new TreeMap<>();
         SortedMap<String, Integer> faults = new TreeMap<>();
         CoverageCounts.Totals totals = CoverageCounts.Totals.NONE;
         for (long seed = from; seed <= to; seed++) {
@@ -31,6 +33,7 @@ public final class SimulateCommand {
                 events += result.events();
                 result.faults().forEach((kind, count) -> faults.merge(kind, count, Integer::sum));
                 totals = totals.plus(result.totals());
+                result.shared().forEach((kind, count) -> shared.merge(kind, count, Long::sum));
                 if (from == to) {
                     out.println(result);
                 } else if ((seed - from + 1) % TELL_EVERY == 0) {
@@ -51,6 +54,7 @@ public final class SimulateCommand {
                         + faults
                         + ", "
                         + totals.text()
+                        + (shared.isEmpty() ? "" : ", in share groups " + shared)
                         + ": nothing found");
         return 0;
     }

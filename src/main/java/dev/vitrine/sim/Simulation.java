@@ -4,12 +4,14 @@ import dev.vitrine.broker.NodeConfig;
 import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Environment;
+import dev.vitrine.event.ShareChange;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.sim.checks.CoverageCounts;
 import dev.vitrine.sim.checks.Invariants;
 import dev.vitrine.sim.clients.AdminTask;
 import dev.vitrine.sim.clients.ClientContext;
 import dev.vitrine.sim.clients.MemberChurn;
+import dev.vitrine.sim.clients.ShareMembers;
 import dev.vitrine.sim.clients.SimAdmin;
 import dev.vitrine.sim.clients.SimClassicMember;
 import dev.vitrine.sim.clients.SimClient;
@@ -24,6 +26,7 @@ import dev.vitrine.sim.world.Machine;
 import dev.vitrine.sim.world.Options;
 import dev.vitrine.sim.world.Options.ProducerBehaviour;
 import dev.vitrine.sim.world.Seeds;
+import dev.vitrine.sim.world.ShareOptions;
 import dev.vitrine.sim.world.SimDisk;
 import dev.vitrine.sim.world.Trace;
 import dev.vitrine.sim.world.Violation;
@@ -73,6 +76,7 @@ public final class Simulation {
     private final List<Machine> producers = new ArrayList<>();
     private final List<Machine> readers = new ArrayList<>();
     private final TransactionalClients transactional;
+    private final ShareMembers shareMembers;
     private final Machine admin;
     private final Nemesis nemesis;
     private final MemberChurn churn;
@@ -84,6 +88,7 @@ public final class Simulation {
     /// @param virtualMs the duration in the simulated world
     /// @param faults the number of faults of each kind, by the names of their records
     /// @param totals the counts of what happened
+    /// @param shared how many records had each kind of change in a share group
     /// @param hash a digest of everything that happened; the same seed gives the same one
     public record Result(
             long seed,
@@ -91,6 +96,7 @@ public final class Simulation {
             long virtualMs,
             SortedMap<String, Integer> faults,
             CoverageCounts.Totals totals,
+            SortedMap<ShareChange, Long> shared,
             long hash) {}
 
     /// An invariant does not hold in the run of a seed. The message contains all details, and the
@@ -114,12 +120,16 @@ public final class Simulation {
         this.seed = seed;
         this.bug = bug;
         this.invariants = new Invariants(!bug.isHiddenFromWindow());
-        this.options =
+        Options drawn =
                 Options.draw(
                         Seeds.stream(seed, "options", 0),
                         Seeds.stream(seed, "options", 1),
                         Seeds.stream(seed, "options", 2),
                         Seeds.stream(seed, "options", 3));
+        this.options =
+                seed < ShareOptions.FIRST_SEED
+                        ? drawn
+                        : drawn.withShareGroup(Seeds.stream(seed, "options", 4));
         this.changes = Seeds.stream(seed, "changes", 0);
         this.world = new World(seed, options.networkQuality(), invariants);
         invariants.watch(world);
@@ -132,6 +142,7 @@ public final class Simulation {
         addClients();
         this.transactional = new TransactionalClients(world, options, this::addClient);
         readers.addAll(transactional.readers());
+        this.shareMembers = new ShareMembers(world, options, invariants, this::addClient);
         this.nemesis =
                 new Nemesis(
                         world,
@@ -169,6 +180,7 @@ public final class Simulation {
                         world.nowMs() - World.BEGINNING_MS,
                         new TreeMap<>(nemesis.faultCounts()),
                         invariants.coverage().totals(invariants.ledger(), starts()),
+                        shareMembers.counts(),
                         world.hash());
         world.end();
         return result;
@@ -227,6 +239,7 @@ public final class Simulation {
         readers.forEach(Machine::start);
         members.forEach(Machine::start);
         transactional.start();
+        shareMembers.start();
     }
 
     private void live() {
@@ -296,10 +309,18 @@ public final class Simulation {
         nemesis.end();
         churn.end();
         transactional.finish();
+        shareMembers.finish();
         producers.forEach(this::stopProducing);
         Recovery recovery =
                 new Recovery(
-                        world, options, invariants, producers, readers, members, transactional);
+                        world,
+                        options,
+                        invariants,
+                        producers,
+                        readers,
+                        members,
+                        transactional,
+                        shareMembers);
         recovery.awaitAll(this::step, this::isAdminDone, nemesis::hasEnded);
     }
 
@@ -365,6 +386,12 @@ public final class Simulation {
 
     private Machine addAdmin() {
         List<AdminTask> tasks = new ArrayList<>();
+        // First, so that every broker that knows a topic knows these settings.
+        options.share()
+                .ifPresent(share ->
+                        tasks.add(
+                                new AdminTask.ConfigureGroup(
+                                        ShareOptions.GROUP, share.groupSettings())));
         for (Options.Topic topic : options.topics()) {
             tasks.add(
                     new AdminTask.CreateTopic(

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.vitrine.SealedRecords;
+import dev.vitrine.event.ShareChange;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.sim.checks.CoverageCounts;
 import dev.vitrine.sim.faults.PlantedBug;
+import dev.vitrine.sim.world.ShareOptions;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +41,7 @@ import java.util.stream.LongStream;
 /// it did not.
 final class SimulationTest {
     private static final int SEEDS = 200;
+    private static final int SHARE_SEEDS = 30;
 
     /// How many seeds are tried to find one that catches a planted bug.
     private static final int SEEDS_TRIED = 400;
@@ -82,9 +85,19 @@ final class SimulationTest {
         assertThat(totals.sessionsFenced()).as("fenced").isGreaterThan(300);
     }
 
+    @Test
+    @Tag("slow")
+    @Tag("computes")
+    void shareGroupsUnderFaultsKeepTheirPromises() throws Exception {
+        long first = ShareOptions.FIRST_SEED;
+        assertThat(runAll(LongStream.range(first, first + SHARE_SEEDS).boxed().toList()))
+                .flatMap(result -> result.shared().keySet())
+                .containsOnly(ShareChange.values());
+    }
+
     /// A sample for the short test run.
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {1, 2, 3, ShareOptions.FIRST_SEED})
     void clusterUnderFaultsKeepsItsPromises(long seed) {
         assertThat(Simulation.run(seed).totals().acknowledged()).isPositive();
     }
@@ -108,9 +121,13 @@ final class SimulationTest {
     /// - 9102889, 9103798: a node fails while it deletes old records.
     /// - 9502343: topics are created while the first join of a group is written.
     /// - 9504240: a follower truncates its log, and no record follows.
+    /// - 10000174: pruned records of the share state return after a crash.
     @ParameterizedTest
     @ValueSource(
-            longs = {228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343, 9504240})
+            longs = {
+                228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343, 9504240,
+                10000174
+            })
     @Tag("slow")
     @Tag("computes")
     void aSeedThatFailedOncePasses(long seed) {
@@ -160,11 +177,13 @@ final class SimulationTest {
         if (!"write".equals(System.getProperty("seeds"))) {
             fail("Seeds %s no longer catch %s. -Dseeds=write looks for another seed.", seeds, bug);
         }
+        long first =
+                Long.parseLong(ends[0]) < ShareOptions.FIRST_SEED ? 1 : ShareOptions.FIRST_SEED;
         OptionalLong other =
-                LongStream.rangeClosed(1, SEEDS_TRIED)
+                LongStream.range(first, first + SEEDS_TRIED)
                         .filter(seed -> catches(seed, bug, invariant))
                         .findFirst();
-        assertThat(other).as("a seed up to %d that catches %s", SEEDS_TRIED, bug).isPresent();
+        assertThat(other).as("one of %d seeds that catches %s", SEEDS_TRIED, bug).isPresent();
         FOUND.put(bug, other.getAsLong());
     }
 

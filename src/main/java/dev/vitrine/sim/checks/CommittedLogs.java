@@ -34,6 +34,8 @@ public final class CommittedLogs {
     /// The topic with the transactional ids.
     private static final String TRANSACTIONS = "__transaction_state";
 
+    private static final String SHARE_STATE = "__share_group_state";
+
     /// Receives records when they are committed.
     public interface Listener {
         void committed(TopicPartition topicPartition, RecordBatch batch);
@@ -231,7 +233,15 @@ public final class CommittedLogs {
                 index++;
                 continue;
             }
-            if (index < log.batches.size()) {
+            if (topic.startsWith(SHARE_STATE)
+                    && index < log.batches.size()
+                    && last < log.batches.get(index).baseOffset
+                    && (index == 0 || log.batches.get(index - 1).lastOffset < base)) {
+                // A single replica can commit and prune a batch in one input. It shows the batch
+                // only
+                // after a crash, which resets the start of its log.
+                log.batches.add(index, new Batch(base, last, batch));
+            } else if (index < log.batches.size()) {
                 compare(node, key, log.batches.get(index), new Batch(base, last, batch));
             } else {
                 settle(

@@ -8,6 +8,7 @@ import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.sim.world.Machine;
 import dev.vitrine.sim.world.Options;
+import dev.vitrine.sim.world.ShareOptions;
 import dev.vitrine.sim.world.Violation;
 import dev.vitrine.sim.world.World;
 
@@ -66,6 +67,7 @@ public final class Invariants implements World.Observer {
     private final Map<String, Long> lastIds = new TreeMap<>();
     private final ProjectedEvents projected;
     private @Nullable World world;
+    private @Nullable ShareDeliveries shares;
 
     /// @param ofWindowToo whether the window's invariants are checked too
     public Invariants(boolean ofWindowToo) {
@@ -74,6 +76,11 @@ public final class Invariants implements World.Observer {
 
     public void watch(World newWorld) {
         world = newWorld;
+    }
+
+    public ShareDeliveries watchShareGroup(ShareOptions options) {
+        shares = new ShareDeliveries(options, logs, promises);
+        return shares;
     }
 
     public ClientPromises ledger() {
@@ -112,6 +119,9 @@ public final class Invariants implements World.Observer {
     @Override
     public void onEvent(Machine machine, Event event) {
         newEvents.add(event);
+        if (shares != null) {
+            shares.add(event);
+        }
         projected.add(event);
     }
 
@@ -153,6 +163,9 @@ public final class Invariants implements World.Observer {
                 check(machine);
             }
         }
+        if (shares != null) {
+            shares.check();
+        }
         projected.fold();
         if (world != null && world.events() % FULL_CHECK_EVERY == 0) {
             checkAll();
@@ -190,6 +203,7 @@ public final class Invariants implements World.Observer {
             case Event.MetadataFollowerAdvanced e -> false;
             case Event.RecordsAppended e -> false;
             case Event.OffsetCommitted e -> false;
+            case Event.ShareRecordsChanged e -> false;
             default -> true;
         };
     }
@@ -208,6 +222,9 @@ public final class Invariants implements World.Observer {
         checkAll();
         require(!view.hasWeak(), "a replica that lost data leaves the ISR", view.weakCopies());
         promises.checkNothingLost();
+        if (shares != null) {
+            shares.checkNothingLost();
+        }
     }
 
     // ---- events --------------------------------------------------------------------------------

@@ -48,7 +48,7 @@ public final class RecordIds {
     }
 
     /// The ids in a batch, by offset.
-    static Map<Long, Long> in(RecordBatch batch) {
+    public static Map<Long, Long> in(RecordBatch batch) {
         Map<Long, Long> ids = new TreeMap<>();
         for (Record record : batch) {
             ids.put(record.offset(), id(record));

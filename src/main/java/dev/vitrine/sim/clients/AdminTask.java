@@ -1,7 +1,9 @@
 package dev.vitrine.sim.clients;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.wire.ErrorCodes;
 
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
@@ -16,6 +18,7 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -86,6 +89,40 @@ public sealed interface AdminTask {
             var topics = ((CreateTopicsResponseData) answer).topics();
             return Verdict.of(topics.iterator().next().errorCode(), Errors.TOPIC_ALREADY_EXISTS)
                     .orFor(Errors.INVALID_REPLICATION_FACTOR);
+        }
+    }
+
+    record ConfigureGroup(String group, Map<String, String> configs) implements AdminTask {
+        @Override
+        public ApiKeys api() {
+            return ApiKeys.INCREMENTAL_ALTER_CONFIGS;
+        }
+
+        @Override
+        public int versionMax() {
+            return 1;
+        }
+
+        @Override
+        public ApiMessage body() {
+            var resource =
+                    new IncrementalAlterConfigsRequestData.AlterConfigsResource()
+                            .setResourceType(ConfigResource.Type.GROUP.id())
+                            .setResourceName(group);
+            configs.forEach((name, value) ->
+                    resource.configs()
+                            .add(
+                                    new IncrementalAlterConfigsRequestData.AlterableConfig()
+                                            .setName(name)
+                                            .setValue(value)));
+            var body = new IncrementalAlterConfigsRequestData();
+            body.resources().add(resource);
+            return body;
+        }
+
+        @Override
+        public Verdict check(ApiMessage answer) {
+            return Verdict.of(ErrorCodes.first(answer).code());
         }
     }
 

@@ -58,6 +58,9 @@ public final class MemberChurn {
         } else if (member.node() instanceof SimMember running) {
             world.note(member.id(), "leaves its group");
             member.input(node -> running.leave());
+        } else if (member.node() instanceof SimShareMember running) {
+            world.note(member.id(), "leaves its share group");
+            member.input(node -> running.leave());
         }
     }
 }

@@ -68,6 +68,19 @@ public final class Nemesis {
                     "SYNC_GROUP",
                     "CONSUMER_GROUP_HEARTBEAT");
 
+    /// What is held in runs with a share group.
+    private static final List<String> APIS_WITH_SHARE_GROUP =
+            List.of(
+                    "FETCH",
+                    "ALTER_PARTITION",
+                    "BROKER_HEARTBEAT",
+                    "SHARE_GROUP_HEARTBEAT",
+                    "SHARE_FETCH",
+                    "SHARE_ACKNOWLEDGE",
+                    "INITIALIZE_SHARE_GROUP_STATE",
+                    "READ_SHARE_GROUP_STATE",
+                    "WRITE_SHARE_GROUP_STATE");
+
     /// As [#APIS], with those of transactions.
     private static final List<String> APIS_WITH_TRANSACTIONS =
             Stream.concat(
@@ -413,6 +426,9 @@ public final class Nemesis {
         }
         List<String> apis =
                 options.transactions().sessions().isEmpty() ? APIS : APIS_WITH_TRANSACTIONS;
+        if (options.share().isPresent()) {
+            apis = APIS_WITH_SHARE_GROUP;
+        }
         String api = apis.get(random.nextInt(apis.size()));
         return new Route(api, from, to, random.nextBoolean());
     }

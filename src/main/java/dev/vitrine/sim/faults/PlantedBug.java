@@ -266,7 +266,26 @@ public enum PlantedBug {
     GIVES_FENCING_EPOCH(TransactionBugs.FencingEpoch::new),
 
     /// A leader sometimes tells readers an old last stable offset.
-    TELLS_OLD_STABLE_OFFSETS(TransactionBugs.OldStableOffsets::new);
+    TELLS_OLD_STABLE_OFFSETS(TransactionBugs.OldStableOffsets::new),
+
+    /// A leader takes every acknowledgement of a share group for an acceptance.
+    ACCEPTS_RELEASED(ShareBugs.AcceptedReleases::new),
+
+    /// A leader gives a member a whole batch, whoever holds its first records.
+    IGNORES_LOCKS(ShareBugs.WholeBatches::new),
+
+    /// A share coordinator confirms changes that it does not store.
+    FORGETS_ACKNOWLEDGEMENTS(ShareBugs.ForgottenState::new),
+
+    /// A leader delivers a record more often than its share group allows.
+    IGNORES_DELIVERY_LIMIT(() -> new ShareBugs.OtherSetting("share.delivery.count.limit", "10")),
+
+    /// A leader locks more records than a share group allows.
+    IGNORES_LOCK_LIMIT(
+            () -> new ShareBugs.OtherSetting("share.partition.max.record.locks", "4000")),
+
+    /// A leader delivers aborted records to a share group that reads only committed ones.
+    SHARES_ABORTED(() -> new ShareBugs.OtherSetting("share.isolation.level", "read_uncommitted"));
 
     @SuppressWarnings("ImmutableEnumChecker") // The suppliers have no state.
     private final @Nullable Supplier<FaultyNode.MessageChanges> changes;

@@ -6,6 +6,7 @@ import dev.vitrine.fault.FaultVerb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -37,7 +38,8 @@ public record Options(
         Faults faults,
         long safetyMs,
         boolean faultsFromStart,
-        TransactionOptions transactions) {
+        TransactionOptions transactions,
+        Optional<ShareOptions> share) {
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 
@@ -222,7 +224,34 @@ public record Options(
                 faults(random, nodes),
                 between(random, 4_000, 15_000),
                 random.nextInt(4) == 0,
-                transactions);
+                transactions,
+                Optional.empty());
+    }
+
+    /// The same cluster, producers and faults with a share group.
+    public Options withShareGroup(RandomGenerator random) {
+        ShareOptions group = ShareOptions.draw(random, brokers.size());
+        Map<String, String> all = new TreeMap<>(settings);
+        all.putAll(group.settings());
+        boolean isAlone = group.isAlone();
+        return new Options(
+                voters,
+                brokers,
+                all,
+                topics,
+                producers,
+                isAlone ? 0 : readers,
+                fetch,
+                isAlone ? List.of() : groups,
+                extraTopics,
+                lateBrokers,
+                moves,
+                networkQuality,
+                faults,
+                safetyMs,
+                faultsFromStart,
+                isAlone ? TransactionOptions.NONE : transactions,
+                Optional.of(group));
     }
 
     private static Topic resultsTopic(RandomGenerator random, int brokers) {
@@ -412,7 +441,7 @@ public record Options(
         return least + random.nextLong(most - least + 1);
     }
 
-    private static int oneOf(RandomGenerator random, int... values) {
+    static int oneOf(RandomGenerator random, int... values) {
         return values[random.nextInt(values.length)];
     }
 }

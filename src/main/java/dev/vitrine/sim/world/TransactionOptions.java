@@ -33,7 +33,7 @@ public record TransactionOptions(
 
     private static final int[] LONGEST_PAUSES_MS = {1, 20, 100};
 
-    private static final TransactionOptions NONE =
+    static final TransactionOptions NONE =
             new TransactionOptions(List.of(), 0, 0, (short) 0, Map.of());
 
     public enum Kind {
