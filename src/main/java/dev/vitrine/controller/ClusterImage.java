@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The cluster's metadata, built from the committed records of the metadata log. Every node has an
 /// image. Two images are equal when they have replayed the records up to the same offset.
@@ -33,6 +35,9 @@ public final class ClusterImage {
 
     /// The level of every feature that is enabled.
     private final SortedMap<String, Integer> features = new TreeMap<>();
+
+    /// The features that were ever disabled.
+    private final SortedSet<String> disabledFeatures = new TreeSet<>();
 
     private long nextProducerId;
     private long nextOffset;
@@ -136,6 +141,11 @@ public final class ClusterImage {
         return Collections.unmodifiableSortedMap(features);
     }
 
+    /// Whether no record has set the level of a feature, not even to 0.
+    boolean isUndecided(Feature feature) {
+        return featureLevel(feature) == 0 && !disabledFeatures.contains(feature.text());
+    }
+
     /// The level of a feature, 0 when it is disabled.
     public int featureLevel(Feature feature) {
         return features.getOrDefault(feature.text(), 0);
@@ -195,6 +205,7 @@ public final class ClusterImage {
             case MetadataRecord.FeatureLevel r -> {
                 if (r.level() == 0) {
                     features.remove(r.feature());
+                    disabledFeatures.add(r.feature());
                 } else {
                     features.put(r.feature(), r.level());
                 }

@@ -20,7 +20,7 @@ final class FeatureDecisions {
     }
 
     /// Finalizes the features of a cluster that has none: a new cluster, or one whose log is older
-    /// than this record.
+    /// than this record. A cluster that is older than share groups gets them too.
     Decision<Request.Done> decideInitialLevels() {
         List<MetadataRecord> records = new ArrayList<>();
         if (image.featureLevel(Feature.METADATA_VERSION) == 0) {
@@ -32,6 +32,9 @@ final class FeatureDecisions {
                 }
             }
             records.addAll(eligible.onEnabled());
+        } else if (image.isUndecided(Feature.SHARE_VERSION)) {
+            Feature share = Feature.SHARE_VERSION;
+            records.add(new MetadataRecord.FeatureLevel(share.text(), share.initialLevel()));
         }
         return new Decision<>(records, new Request.Done());
     }
