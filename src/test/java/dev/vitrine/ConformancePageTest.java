@@ -128,6 +128,8 @@ class ConformancePageTest {
                 - After a follower has truncated its log, its fetch session sends the high watermark again. In Kafka's
                   code the session counts it as sent with the diverging answer, so the follower can stay behind it until
                   the next record.
+                - A share fetch reads at most 1 MiB of a partition, or one batch. When records have failed often, Kafka
+                  delivers halves of the range that was first acquired, and Vitrine halves of their batch in the log.
                 - A broker that has stopped cleanly may register again at once. Kafka rejects it with
                   DUPLICATE_BROKER_REGISTRATION until its last session has ended, up to `broker.session.timeout.ms`. So
                   nobody has to wait when a lesson restarts a broker.

@@ -47,13 +47,24 @@ final class ConformanceTest {
     /// Records of long ago stay: retention would come to them while a script looks at them.
     private static final Map<String, String> SETTINGS =
             Map.of(
-                    "offsets.topic.num.partitions", "1",
-                    "offsets.topic.replication.factor", "3",
-                    "transaction.state.log.num.partitions", "1",
-                    "transaction.abort.timed.out.transaction.cleanup.interval.ms", "200",
-                    "group.initial.rebalance.delay.ms", "0",
-                    "group.consumer.assignment.interval.ms", "0",
-                    "log.retention.check.interval.ms", "86400000");
+                    "offsets.topic.num.partitions",
+                    "1",
+                    "offsets.topic.replication.factor",
+                    "3",
+                    "transaction.state.log.num.partitions",
+                    "1",
+                    "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+                    "200",
+                    "group.initial.rebalance.delay.ms",
+                    "0",
+                    "group.share.assignment.interval.ms",
+                    "0",
+                    "share.coordinator.state.topic.num.partitions",
+                    "1",
+                    "group.consumer.assignment.interval.ms",
+                    "0",
+                    "log.retention.check.interval.ms",
+                    "86400000");
 
     private static final Pattern ONLY = Pattern.compile(System.getProperty("conformance.only", ""));
 
@@ -66,6 +77,7 @@ final class ConformanceTest {
                     "fetch",
                     "groups",
                     "k848",
+                    "share",
                     "transactions",
                     "admin");
 

@@ -34,10 +34,18 @@ final class ToolsTest {
     private static final List<String> RACKS = List.of("rack1", "rack2", "rack3");
     private static final Map<String, String> SETTINGS =
             Map.of(
-                    "offsets.topic.num.partitions", "1",
-                    "offsets.topic.replication.factor", "3",
-                    "group.initial.rebalance.delay.ms", "0",
-                    "group.consumer.assignment.interval.ms", "0");
+                    "offsets.topic.num.partitions",
+                    "1",
+                    "offsets.topic.replication.factor",
+                    "3",
+                    "group.initial.rebalance.delay.ms",
+                    "0",
+                    "group.share.assignment.interval.ms",
+                    "0",
+                    "share.coordinator.state.topic.num.partitions",
+                    "1",
+                    "group.consumer.assignment.interval.ms",
+                    "0");
     private static final Pattern ONLY = Pattern.compile(System.getProperty("conformance.only", ""));
 
     private static final Path SAID = Report.FOLDER.resolve("tools.txt");

@@ -1,3 +1,4 @@
-/// What the coordinators of groups and of transactions have in common: each keeps its state in the
-/// partitions of an internal topic. [dev.vitrine.coordinator.Coordinator] says how they are loaded.
+/// What the coordinators of groups, share states and transactions have in common: each keeps its
+/// state in the partitions of an internal topic. [dev.vitrine.coordinator.Coordinator] says how
+/// they are loaded.
 package dev.vitrine.coordinator;

@@ -1,5 +1,6 @@
 package dev.vitrine.group;
 
+import java.util.Set;
 import dev.vitrine.env.Clock;
 import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.group.assignor.SimpleAssignor;
@@ -188,7 +189,12 @@ public final class ShareGroups {
                         reply.accept(DescribedConsumerGroup.rejected(groupId, e.error(), e.text()));
                     }
                 },
-                error -> reply.accept(DescribedConsumerGroup.rejected(groupId, error, null)));
+                error ->
+                        reply.accept(
+                                DescribedConsumerGroup.rejected(
+                                        groupId,
+                                        error,
+                                        groupId.isEmpty() ? null : error.message())));
     }
 
     /// Reads start offsets. For named partitions any broker answers, as in Kafka.
@@ -224,7 +230,7 @@ public final class ShareGroups {
 
     /// Deletes an empty group's states for some topics. The result leaves out topics without one.
     public void deleteOffsets(
-            String groupId, SortedSet<Uuid> topics, Consumer<ShareOffsetsResult> reply) {
+            String groupId, Set<Uuid> topics, Consumer<ShareOffsetsResult> reply) {
         withShard(
                 groupId,
                 shard -> states.deleteTopics(shard, groupId, topics::contains, reply),

@@ -1,8 +1,9 @@
-/// The group coordinator: the members of consumer groups, their partitions and their committed
-/// offsets. Each broker has one [dev.vitrine.group.GroupCoordinator]. It serves the groups of every
-/// `__consumer_offsets` partition that the broker leads.
+/// The group coordinator: the members of consumer groups and share groups, their partitions and
+/// their committed offsets. Each broker has one [dev.vitrine.group.GroupCoordinator]. It serves the
+/// groups of every `__consumer_offsets` partition that the broker leads.
 ///
-/// Read the classes in this order.
+/// It uses four packages: `group.request`, `group.record`, `group.assignor`, and `group.membership`
+/// with what consumer groups and share groups have in common. Read the classes in this order.
 ///
 /// Start here:
 ///
@@ -37,6 +38,11 @@
 ///     open transactions.
 /// 17. `OffsetRequests` commits and fetches them, and `ConsumerOffsets` checks the member epoch.
 /// 18. `OffsetDeletions` and `OffsetExpiry` delete offsets and empty groups.
+///
+/// Share groups (KIP-932):
+///
+/// 19. `ShareGroup` is the state of a group, and `ShareGroups` handles its requests.
+/// 20. `ShareGroupStates` creates and deletes its states at the share coordinators.
 ///
 /// The other classes support these: `GroupEvents` and `SubscribedTopics` emit events, `Timers`,
 /// `ConsumerTimers` and `AnswerDeadlines` hold deadlines, `Subscriptions` and `TopicRegex` find the

@@ -247,7 +247,7 @@ public final class SharePartition {
                 return notAcquired();
             }
             if (!span.member.equals(member)) {
-                return invalidState("Member is not the owner of batch record");
+                return invalidState("Member is not the owner of offset");
             }
         }
         return each.change() == ShareChange.RENEWED && !config().mayRenew()

@@ -24,6 +24,7 @@ import dev.vitrine.group.request.OffsetFetch;
 import dev.vitrine.group.request.OffsetFetchResult;
 import dev.vitrine.group.request.SyncGroup;
 import dev.vitrine.group.request.SyncGroupResult;
+import dev.vitrine.share.state.MemoryStateLog;
 
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
@@ -67,6 +68,8 @@ final class GroupFixture {
     /// The topics that members of the consumer protocol can subscribe to.
     final Topics topics = new Topics();
 
+    final MemoryStateLog shareStates = new MemoryStateLog(() -> nowMs);
+
     final List<Event> events = new ArrayList<>();
     private final List<Pending> pending = new ArrayList<>();
     private final Map<String, String> settings = new TreeMap<>();
@@ -103,7 +106,7 @@ final class GroupFixture {
                         events::add,
                         (partition, producer, records, done) ->
                                 pending.add(new Pending(records, producer, done)),
-                        (_, _) -> {});
+                        shareStates);
         coordinator.setPartitionCount(1);
         coordinator.onElected(PARTITION, leaderEpoch);
     }

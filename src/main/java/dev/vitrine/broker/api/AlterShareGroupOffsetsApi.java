@@ -64,10 +64,11 @@ public final class AlterShareGroupOffsetsApi implements Handler {
         StateResult unknown = StateResult.rejected(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         for (var topic : request.topics()) {
             Uuid id = metadata.image().topicId(topic.topicName()).orElse(Uuid.ZERO_UUID);
-            var into =
-                    new AlterShareGroupOffsetsResponseTopic()
-                            .setTopicName(topic.topicName())
-                            .setTopicId(id);
+            var into = body.responses().find(topic.topicName());
+            if (into == null) {
+                into = new AlterShareGroupOffsetsResponseTopic().setTopicName(topic.topicName());
+                body.responses().add(into.setTopicId(id));
+            }
             for (var asked : topic.partitions()) {
                 StateResult state =
                         result.partitions()
@@ -79,7 +80,6 @@ public final class AlterShareGroupOffsetsApi implements Handler {
                                         .setErrorCode(state.error().code())
                                         .setErrorMessage(state.message()));
             }
-            body.responses().add(into);
         }
         return body;
     }

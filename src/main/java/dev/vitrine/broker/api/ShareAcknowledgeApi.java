@@ -71,6 +71,9 @@ public final class ShareAcknowledgeApi implements Handler {
         var all = new ShareAcknowledgements(request.isRenewAck());
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
+                if (partition.acknowledgementBatches().isEmpty()) {
+                    continue;
+                }
                 all.add(
                         new SharePartitionKey(
                                 request.groupId(), topic.topicId(), partition.partitionIndex()),

@@ -27,7 +27,8 @@ import java.util.Map;
 /// A valid ShareFetch request until its answer. It waits for two things at once: that its
 /// acknowledgements are stored, and that it has acquired records or its time is up.
 final class ShareFetch {
-    private static final byte RECORD_LIMIT = 1;
+    /// The last of the modes of acquiring.
+    static final byte RECORD_LIMIT = 1;
 
     private final ApiRequest call;
     private final ShareFetchRequestData request;
@@ -97,7 +98,7 @@ final class ShareFetch {
     private void find(SharePartitionKey key) {
         Errors error = ShareApis.checkPartition(call, metadata, key);
         if (error != Errors.NONE) {
-            result(key).setErrorCode(error.code());
+            fail(key, error);
             return;
         }
         Partition here = replicas.find(metadata.topicOf(key).orElseThrow(), key.partition());
@@ -177,7 +178,7 @@ final class ShareFetch {
     }
 
     private void fail(SharePartitionKey key, Errors error) {
-        result(key).setErrorCode(error.code()).setErrorMessage(error.message());
+        result(key).setErrorCode(error.code());
     }
 
     private PartitionData result(SharePartitionKey key) {

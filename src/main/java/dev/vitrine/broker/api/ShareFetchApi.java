@@ -51,6 +51,12 @@ public final class ShareFetchApi implements Handler {
             reject(call, error);
             return;
         }
+        if (request.shareAcquireMode() < 0
+                || request.shareAcquireMode() > ShareFetch.RECORD_LIMIT) {
+            // Kafka has no error of its own for this.
+            reject(call, Errors.UNKNOWN_SERVER_ERROR);
+            return;
+        }
         ShareAcknowledgements acknowledgements = acknowledgements(request);
         int epoch = request.shareSessionEpoch();
         boolean opens = epoch == ShareSession.OPEN;
