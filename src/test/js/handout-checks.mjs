@@ -3,11 +3,12 @@
 import { execFile } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
+import { watch } from './browser.mjs'
 
 const PHONE = { width: 360, height: 740 }
 
-// Then the letters of the stage have 8 pixels or more.
-const SCALE_MIN = 2 / 3
+// Then the letters of the stage have 11 pixels or more.
+const SCALE_MIN = 1
 
 // Returns the defects as sentences, and how many questions, pictures and pages there are. Writes
 // NAME.png and NAME.pdf beside NAME.html. Throws if the page cannot be used at all.
@@ -16,18 +17,7 @@ export async function inspect (browser, file) {
   try {
     const page = await context.newPage()
     const address = pathToFileURL(file).href
-    const defects = []
-    page.on('pageerror', error => defects.push(`script error: ${error.message}`))
-    page.on('console', message => {
-      if (['error', 'warning'].includes(message.type())) {
-        defects.push(`the console says: ${message.text()}`)
-      }
-    })
-    page.on('request', request => {
-      if (request.url() !== address) {
-        defects.push(`a request leaves the file: ${request.url()}`)
-      }
-    })
+    const defects = watch(page, address)
     await page.goto(address)
     // Playwright's taps miss on a page that is too wide.
     const [tooWide] = await overflow(page)

@@ -8,10 +8,10 @@
 
 import { execFile } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
-import { basename, delimiter, join, resolve } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
-import { chromium } from 'playwright-core'
+import { launch, onPath, refuse } from './browser.mjs'
 import { inspect } from './handout-checks.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -27,16 +27,6 @@ const { values: options, positionals } = parseArgs({
   }
 })
 const folder = resolve(options.folder ?? join(root, 'target/handouts', options.language))
-
-function refuse (sentence) {
-  console.error(sentence)
-  process.exit(2)
-}
-
-function onPath (...programs) {
-  const files = programs.flatMap(name => process.env.PATH.split(delimiter).map(each => join(each, name)))
-  return files.find(existsSync) ?? refuse(`There is no ${programs[0]} on the PATH.`)
-}
 
 function json (name) {
   return JSON.parse(readFileSync(join(root, 'scenarios', `${name}.json`), 'utf8'))
@@ -82,11 +72,7 @@ mkdirSync(folder, { recursive: true })
 const lessons = positionals.length ? positionals : lessonsOfTheCourse()
 const waiting = [...lessons]
 let good = 0
-const browser = await chromium.launch({
-  executablePath: onPath('chromium', 'chromium-browser', 'google-chrome'),
-  // The browser itself needs no network either.
-  args: ['--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-component-update', '--disable-sync']
-})
+const browser = await launch()
 try {
   // A lesson mostly waits, so several play at once.
   await Promise.all(Array.from({ length: atOnce }, async () => {

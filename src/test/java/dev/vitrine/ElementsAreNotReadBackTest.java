@@ -31,27 +31,22 @@ final class ElementsAreNotReadBackTest {
 
     /// By class and string: what it is used for.
     private static final Map<String, String> ALLOWED =
-            Map.of(
-                    "Drawing id",
-                    "finds an element",
-                    "DrawingView id",
-                    "keeps the focus from one frame to the next",
-                    "DrawingView tip",
-                    "shows it",
-                    "LedgerView text",
-                    "shows it as the name of a highlight",
-                    "PictureFrame id",
-                    "finds the elements that a term of the glossary names",
-                    "RecordDots text",
-                    "shows it on the copy of a cell that travels",
-                    "Rings id",
-                    "is a part of the id of the ring around the element",
-                    "Rings tip",
-                    "is a part of the tip of the ring",
-                    "StageClicks id",
-                    "finds the place of a clicked element for its menu",
-                    "MovingShapes id",
-                    "finds the same element in the other layout");
+            Map.ofEntries(
+                    Map.entry("Drawing id", "finds an element"),
+                    Map.entry("DrawingView id", "keeps the focus from one frame to the next"),
+                    Map.entry("DrawingView tip", "shows it"),
+                    Map.entry("LedgerView text", "shows it as the name of a highlight"),
+                    Map.entry(
+                            "PictureFrame id",
+                            "finds the elements that a term of the glossary names"),
+                    Map.entry("RecordDots text", "shows it on the copy of a cell that travels"),
+                    Map.entry("Rings id", "is a part of the id of the ring around the element"),
+                    Map.entry("Rings tip", "is a part of the tip of the ring"),
+                    Map.entry(
+                            "StageClicks id", "finds the place of a clicked element for its menu"),
+                    Map.entry("MovingShapes id", "finds the same element in the other layout"),
+                    Map.entry("PageFrames text", "shows it"),
+                    Map.entry("PageFrames tip", "shows it"));
 
     @Test
     void noStringOfAnElementIsReadToFindOutWhatItStandsFor()

@@ -71,6 +71,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.Catalogue", "what a person searches for"),
                     Map.entry("ui.model.ClusterStatus", "the bootstrap addresses"),
                     Map.entry("ui.model.ConfigWarnings", "the value of cleanup.policy"),
+                    Map.entry("ui.model.DiagnosisCount", "the name of an MBean"),
                     Map.entry("ui.stage.StageLogs", "the value of cleanup.policy"),
                     Map.entry("ui.model.Forms", "what a person types"),
                     Map.entry("ui.model.FormSetting", "what a person types"),

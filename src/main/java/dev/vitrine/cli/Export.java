@@ -1,9 +1,22 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.lesson.file.OwnCourse;
+import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.film.RunPart;
+import dev.vitrine.ui.web.CourseLinks;
+import dev.vitrine.ui.web.PageFile;
+import dev.vitrine.ui.web.PageTooLargeException;
+import dev.vitrine.ui.web.RunPage;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -12,56 +25,143 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.concurrent.Callable;
 
-/// `export RUN --events FILE`: writes the events of a recording for other programs.
+/// `export`: writes a lesson, a course or a recording for a browser, or the events of a recording
+/// for other programs.
 @Command(
         name = "export",
         description =
-                "Write the events of a recording as text, one JSON object per line. If the"
-                        + " recording is cut off or corrupt, writes the events that can be read and"
-                        + " exits with code 1.",
+                "Write a lesson, a course or a recording as web pages that replay it. Or write the"
+                    + " events of a recording as text, one JSON object per line. If the recording"
+                    + " is cut off or corrupt, writes what can be read and exits with code 1.",
         sortOptions = false)
 final class Export implements Callable<Integer> {
     private static final Path STANDARD_OUTPUT = Path.of("-");
 
+    /// Stands for the course that comes with Vitrine.
+    private static final Path SHIPPED = Path.of("course");
+
     @Parameters(
-            paramLabel = "RUN",
-            description = "The recording: a file that the window or serve --record wrote.")
-    private Path run = Path.of("");
+            paramLabel = "SOURCE",
+            arity = "0..1",
+            description =
+                    "A recording that the window or serve --record wrote; a lesson's file or id;"
+                        + " the folder or ZIP file of a course; or the word course, for Vitrine's.")
+    private Path source = Path.of("");
+
+    @Option(
+            names = "--html",
+            paramLabel = "FILE",
+            description =
+                    "The page to write, or the folder for a course. Existing files are replaced.")
+    private @Nullable Path html;
 
     @Option(
             names = "--events",
             paramLabel = "FILE",
-            required = true,
-            description = "The file to write; - is standard output. An existing file is replaced.")
-    private Path events = STANDARD_OUTPUT;
+            description =
+                    "The file for the events; - is standard output. An existing file is replaced.")
+    private @Nullable Path events;
+
+    @Mixin private RunPartOptions part = new RunPartOptions();
+
+    @Mixin private CaseOption hidden = new CaseOption();
+
+    @Mixin private LanguageOption in = new LanguageOption();
 
     @Spec private CommandSpec spec;
 
     @Override
-    public Integer call() {
-        if (isRunItself()) {
-            throw new CommandException("the events would overwrite the recording " + run);
+    public Integer call() throws InterruptedException {
+        Path to = html == null ? events : html;
+        if (source.toString().isEmpty() || to == null || (html != null && events != null)) {
+            throw new CommandException(
+                    "export needs a SOURCE, and either '--html=FILE' or '--events=FILE'");
         }
-        try (Recording recording = RecordingFile.open(run)) {
-            if (events.equals(STANDARD_OUTPUT)) {
+        boolean isRun = events != null || isRecording();
+        boolean isCourse = !isRun && (source.equals(SHIPPED) || OwnCourse.isOne(source));
+        if (part.isGiven() && (!isRun || events != null)) {
+            throw new CommandException(
+                    "--from, --to and --no-contents need a recording and --html");
+        }
+        if (hidden.isGiven() && (isRun || isCourse)) {
+            throw new CommandException("--case needs a diagnosis, and " + source + " is none");
+        }
+        if (html != null) {
+            in.use();
+        }
+        boolean isWhole = isRun ? writeRun(to) : isCourse ? writeCourse(to) : writeLesson(to);
+        return isWhole ? 0 : ExitCodes.FAILED;
+    }
+
+    private boolean isRecording() {
+        return source.toString().endsWith(RecordingFile.SUFFIX)
+                || FileKind.of(source) == FileKind.GZIP;
+    }
+
+    private boolean writeCourse(Path folder) throws InterruptedException {
+        LessonLibrary course =
+                OwnCourse.isOne(source) ? OwnCourse.open(source, in.library()) : in.library();
+        return new LessonExport(course, spec.commandLine()).writeCourse(folder);
+    }
+
+    private boolean writeLesson(Path to) throws InterruptedException {
+        if (Files.isDirectory(source) && in.library().find(source.toString()).isEmpty()) {
+            throw new CommandException("there is no file " + source.resolve("course.json"));
+        }
+        Path file = in.file(source.toString());
+        Lesson lesson = hidden.of(in.isExercise(file) ? in.readExercise(file) : in.read(file));
+        return new LessonExport(in.library(), spec.commandLine())
+                .write(file, lesson, CourseLinks.NONE, to);
+    }
+
+    private boolean writeRun(Path to) {
+        if (isSource(to)) {
+            throw new CommandException(
+                    (html == null ? "the events" : "the page")
+                            + " would overwrite the recording "
+                            + source);
+        }
+        try (Recording recording = RecordingFile.open(source)) {
+            if (html != null) {
+                writePage(recording, new PageOutput(to, spec.commandLine()));
+            } else if (to.equals(STANDARD_OUTPUT)) {
                 RecordingFile.writeEvents(recording, System.out);
                 System.out.flush();
             } else {
-                RecordingFile.saveEvents(recording, events);
+                RecordingFile.saveEvents(recording, to);
             }
             if (!recording.remark().isEmpty()) {
                 spec.commandLine().getErr().println(recording.remark());
-                return ExitCodes.FAILED;
             }
+            return recording.remark().isEmpty();
         }
-        return 0;
     }
 
-    private boolean isRunItself() {
+    private void writePage(Recording recording, PageOutput out) {
+        RunPart chosen = part.of(recording);
+        out.check(source, "the page would overwrite the recording");
+        if (!chosen.isTooLong()) {
+            String choice = chosen.hasContents() ? " --no-contents leaves them out." : "";
+            spec.commandLine().getErr().println(chosen.aboutContents() + choice);
+            HeadlessDrawing.start();
+        }
         try {
-            return Files.exists(events) && Files.isSameFile(run, events);
+            String title = PageFile.titleOf(source);
+            out.write(
+                    RunPage.of(recording, title, chosen, ZoneId.systemDefault(), _ -> true)
+                            .orElseThrow(),
+                    "The page");
+        } catch (PageTooLargeException e) {
+            throw new CommandException(e.getMessage() + " For example: --from 1:30 --to 2:30");
+        }
+    }
+
+    private boolean isSource(Path to) {
+        try {
+            return Files.exists(to) && Files.isSameFile(source, to);
         } catch (IOException e) {
             // The recording does not exist. Opening it reports that.
             return false;

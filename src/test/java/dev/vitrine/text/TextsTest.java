@@ -36,6 +36,8 @@ final class TextsTest {
                     "WindowPreferences",
                     "StudentWork",
                     "SvgPainter",
+                    "SvgCells",
+                    "WebPage",
                     "Html",
                     "MermaidSequence",
                     "HeadlessDrawing",

@@ -3,8 +3,11 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.vitrine.ui.web.Browser;
+
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
@@ -17,13 +20,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
 import javax.imageio.ImageIO;
 
-/// A person chooses a span with the slider and keeps it as a GIF and as pictures.
+/// A person chooses a span with the slider and keeps it as a GIF, as pictures and as a web page.
 @Tag("slow")
 final class FilmJourneyTest {
     private static OpenWindow open;
@@ -42,13 +46,7 @@ final class FilmJourneyTest {
 
     @Test
     void aSpanBecomesAGifAndPicturesAndCanBeStopped(@TempDir Path folder) throws Exception {
-        Fx.on(() -> {
-            MenuButton run = (MenuButton) node("#time-run");
-            run.getItems().stream()
-                    .filter(item -> "time-film".equals(item.getId()))
-                    .forEach(MenuItem::fire);
-            return 0;
-        });
+        chooseInMenu("time-film");
         look(0.5);
         open.robot.clickOn("#film-to");
         look(0.8);
@@ -77,6 +75,31 @@ final class FilmJourneyTest {
         });
         Await.until("it has stopped", () -> said().startsWith("Stopped. Pictures saved: "));
         assertThat(open.window().session().cluster().clock().isPaused()).isFalse();
+
+        shareWithoutContents(folder.resolve("outage.html"));
+    }
+
+    private static void shareWithoutContents(Path page) throws IOException {
+        chooseInMenu("time-share");
+        assertThat(Fx.on(() -> text("#film-about"))).contains("has the keys and values");
+        Fx.on(() -> {
+            ((CheckBox) node("#film-contents")).fire();
+            ((Button) node("#film-to")).fire();
+            return 0;
+        });
+        assertThat(Fx.on(() -> text("#film-about"))).contains("has no keys or values");
+        saveTo(page);
+        Await.until("the page is written", () -> said().equals("Saved: " + page));
+        assertThat(Browser.unpacked(page))
+                .contains("<title>outage", "Broker 3", "has no keys or values");
+    }
+
+    private static void chooseInMenu(String id) {
+        Fx.on(() -> {
+            MenuButton run = (MenuButton) node("#time-run");
+            run.getItems().stream().filter(item -> id.equals(item.getId())).forEach(MenuItem::fire);
+            return 0;
+        });
     }
 
     /// Looks back, and finds the slider where the hand left it.

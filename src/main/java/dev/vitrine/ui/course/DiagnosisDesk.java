@@ -1,12 +1,9 @@
 package dev.vitrine.ui.course;
 
-import static dev.vitrine.text.Texts.say;
-
 import dev.vitrine.lesson.Diagnosis;
-import dev.vitrine.projection.snapshot.Metrics.Metric;
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.Severity;
 import dev.vitrine.ui.console.ConsolePane;
+import dev.vitrine.ui.model.DiagnosisCount;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
@@ -20,7 +17,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,36 +28,8 @@ final class DiagnosisDesk extends VBox {
     private final FlowPane metrics = new FlowPane(GAP, GAP);
     private final FlowPane records = new FlowPane(GAP, GAP);
     private final ConsolePane console;
-    private List<Metric> shown = List.of();
-    private Totals totals = new Totals(0, 0, 0);
-
-    /// What the lesson's programs count together. It shows a symptom, and names no program.
-    private record Totals(long sent, long confirmed, long read) {
-        static Totals of(Snapshot snapshot) {
-            long sent = 0;
-            long confirmed = 0;
-            long read = 0;
-            for (Snapshot.ClientView client : snapshot.clients()) {
-                Snapshot.Produced produced = client.produced();
-                Snapshot.Consumed consumed = client.consumed();
-                sent += produced == null ? 0 : produced.sent();
-                confirmed += produced == null ? 0 : produced.acknowledged();
-                read += consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
-            }
-            return new Totals(sent, confirmed, read);
-        }
-
-        List<Node> tiles() {
-            List<Node> tiles = new ArrayList<>();
-            tiles.add(tile(say("Records sent"), sent, false));
-            tiles.add(tile(say("Confirmed by Kafka"), confirmed, confirmed < sent));
-            tiles.add(tile(say("Read by consumers"), read, false));
-            if (read < confirmed) {
-                tiles.add(tile(say("Confirmed, but still not read"), confirmed - read, true));
-            }
-            return tiles;
-        }
-    }
+    private List<DiagnosisCount> shown = List.of();
+    private List<DiagnosisCount> totals = List.of();
 
     DiagnosisDesk(Diagnosis diagnosis, CurrentSession current) {
         super(GAP);
@@ -89,42 +57,31 @@ final class DiagnosisDesk extends VBox {
         getChildren().addAll(records, metrics, commands, console);
     }
 
-    /// Shows the metrics that count something. Rates say little about a cluster at rest.
     void show(Snapshot snapshot) {
-        Totals now = Totals.of(snapshot);
+        List<DiagnosisCount> now = DiagnosisCount.ofRecords(snapshot);
         if (!now.equals(totals)) {
             totals = now;
-            records.getChildren().setAll(now.tiles());
+            records.getChildren().setAll(now.stream().map(DiagnosisDesk::tile).toList());
         }
-        List<Metric> counts =
-                snapshot.diagnostics().metrics().now().stream()
-                        .filter(each -> each.unit().isEmpty() && each.value() >= 0)
-                        .toList();
+        List<DiagnosisCount> counts = DiagnosisCount.ofMetrics(snapshot);
         if (!counts.equals(shown)) {
             shown = counts;
             metrics.getChildren().setAll(counts.stream().map(DiagnosisDesk::tile).toList());
         }
     }
 
-    private static Node tile(Metric metric) {
-        boolean isWrong =
-                metric.severity() == Severity.BAD || metric.severity() == Severity.WARNING;
-        // A cluster at rest has no lag.
-        boolean lags = metric.mbean().endsWith("records-lag-max") && metric.value() > 0;
-        Label tile = tile(metric.name(), Math.round(metric.value()), isWrong || lags);
-        tile.setTooltip(new Tooltip(say(metric.says())));
-        return tile;
-    }
-
-    private static Label tile(String name, long count, boolean isWrong) {
-        Label value = new Label((isWrong ? "! " : "") + count);
+    private static Node tile(DiagnosisCount count) {
+        Label value = new Label(count.text());
         value.getStyleClass().add("v-metric-value");
-        Label tile = new Label(name, value);
+        Label tile = new Label(count.name(), value);
         tile.getStyleClass().add("v-metric-tile");
-        if (isWrong) {
+        if (count.isWrong()) {
             tile.getStyleClass().add("v-metric-wrong");
         }
-        tile.setAccessibleText(name + " " + value.getText());
+        if (!count.meaning().isEmpty()) {
+            tile.setTooltip(new Tooltip(count.meaning()));
+        }
+        tile.setAccessibleText(count.name() + " " + count.text());
         return tile;
     }
 

@@ -209,6 +209,13 @@ public final class LessonLayout {
         layout.setReceived(received);
     }
 
+    /// The same for a second cluster.
+    public void setRightRecords(RecordContents contents) {
+        if (sides != null) {
+            sides.setRightContents(contents);
+        }
+    }
+
     /// Shows a second cluster beside the first, until [#showOneCluster].
     ///
     /// @param contents the records of the second cluster, like `received`
@@ -453,6 +460,11 @@ public final class LessonLayout {
                     model.narrationProperty().set(answer.brokers());
                     model.explanationProperty().set(answer.orders());
                 });
+    }
+
+    /// What has happened so far is no news.
+    public void forgetCause() {
+        cause.forget();
     }
 
     /// The number of the change that the stage explains.

@@ -1,9 +1,12 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.fault.Fault;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.stage.RecordFlow;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 /// Shows the recorded moments of one step. The cluster stores, copies and answers a record within
 /// milliseconds, so a place in the replay is a time of the picture: the [RecordFlow] gets all
 /// moments up to there, and the records stand where they were on their ways. On the JavaFX thread.
-final class StepReplay {
+public final class StepReplay {
     /// How long the state before the step is shown.
     private static final long LEAD_MS = 500;
 
@@ -24,7 +27,7 @@ final class StepReplay {
     private final RunSpan span;
     private final List<RecordedMoment> moments;
     private final List<RecordedMoment> onRight;
-    private final RunView view;
+    private final Screen screen;
     private final RecordFlow flow;
 
     /// The time of the picture for a millisecond of the cluster.
@@ -41,7 +44,7 @@ final class StepReplay {
     /// The moments of a span.
     ///
     /// @param right those of a second cluster, at the same times; empty for none
-    record Moments(List<RecordedMoment> left, List<RecordedMoment> right) {
+    public record Moments(List<RecordedMoment> left, List<RecordedMoment> right) {
         /// @return completes on the JavaFX thread
         static CompletableFuture<Moments> read(RunSpan span, RunView view) {
             RunView second = view.right();
@@ -55,18 +58,34 @@ final class StepReplay {
         }
     }
 
+    /// Where the moments are shown.
+    public interface Screen {
+        /// @param right the moment of a second cluster; null for none
+        /// @param faults the lasting faults that were active
+        /// @param nowMs the engine's time
+        void showPast(
+                RecordedMoment left,
+                @Nullable RecordedMoment right,
+                List<Fault> faults,
+                long nowMs);
+    }
+
     StepReplay(RunSpan span, Moments both, RunView view, RecordFlow flow) {
+        this(span, both, screenOf(view), flow);
+    }
+
+    public StepReplay(RunSpan span, Moments both, Screen screen, RecordFlow flow) {
         this.onRight = both.right();
         this.span = span;
         this.moments = both.left();
-        this.view = view;
+        this.screen = screen;
         this.flow = flow;
     }
 
     /// Finds out how long the replay takes, until its last record has arrived. Call [#goTo] next.
     ///
     /// @param slowdown 2 at half speed
-    void measure(int slowdown) {
+    public void measure(int slowdown) {
         stretch = slowdown * Math.min(SLOWER, (double) PLAY_MS_MAX / Math.max(1, span.lengthMs()));
         long lastMs = timeOf(moments.size() - 1);
         begin(0);
@@ -75,7 +94,7 @@ final class StepReplay {
     }
 
     /// @param share of the replay, 0 to 1
-    void goTo(double share, long frameMs) {
+    public void goTo(double share, long frameMs) {
         begin(frameMs - Math.round(share * lengthMs));
         advance(frameMs);
     }
@@ -83,7 +102,7 @@ final class StepReplay {
     /// Shows the moment that is due at a frame.
     ///
     /// @return its share of the replay, 0 to 1
-    double advance(long frameMs) {
+    public double advance(long frameMs) {
         long atMs = frameMs - beganMs;
         takeUpTo(atMs);
         long sinceMs = Math.clamp(Math.round((atMs - LEAD_MS) / stretch), 0, span.lengthMs());
@@ -99,11 +118,21 @@ final class StepReplay {
     }
 
     private void show(int moment, RunSpan.Mark near, long nowMs) {
-        RunView second = view.right();
-        if (second != null) {
-            second.showPast(onRight.get(moment), near.faults(), nowMs);
-        }
-        view.showPast(moments.get(moment), near.faults(), nowMs);
+        screen.showPast(
+                moments.get(moment),
+                onRight.isEmpty() ? null : onRight.get(moment),
+                near.faults(),
+                nowMs);
+    }
+
+    private static Screen screenOf(RunView view) {
+        return (left, right, faults, nowMs) -> {
+            RunView second = view.right();
+            if (second != null && right != null) {
+                second.showPast(right, faults, nowMs);
+            }
+            view.showPast(left, faults, nowMs);
+        };
     }
 
     private void begin(long frameMs) {

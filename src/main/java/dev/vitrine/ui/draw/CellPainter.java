@@ -8,23 +8,23 @@ import javafx.scene.shape.StrokeLineCap;
 
 /// Paints a run of cells as one path: a path of many cells costs little more than a path of one.
 final class CellPainter {
-    private static final double RADIUS = 2.5;
+    static final double RADIUS = 2.5;
 
     /// How far a Bézier's control point is from the corner, of the radius, to look like a quarter
     /// of a circle.
     private static final double CORNER = 1 - 0.5522847498307933;
 
-    private static final double HATCH = 4.5;
-    private static final double HATCH_INSET = 0.8;
-    private static final double HATCH_GROUND = 0.28;
-    private static final double LOST_GROUND = 0.3;
-    private static final double GHOST = 0.75;
+    static final double HATCH = 4.5;
+    static final double HATCH_INSET = 0.8;
+    static final double HATCH_GROUND = 0.28;
+    static final double LOST_GROUND = 0.3;
+    static final double GHOST = 0.75;
 
     /// Share of the smaller side of a cell: large enough to be seen without its colour.
     private static final double CROSS_REACH = 0.3;
 
     private static final double CROSS_REACH_MIN = 2.5;
-    private static final double BAR = 3;
+    static final double BAR = 3;
 
     private final GraphicsContext g;
     private final Palette palette;
@@ -144,9 +144,7 @@ final class CellPainter {
         g.beginPath();
         for (int i = from; i < to; i++) {
             Box cell = cells.box(i);
-            double smaller = Math.min(cell.width(), cell.height());
-            double reach =
-                    Math.max(Math.min(CROSS_REACH_MIN, cell.width() / 4), smaller * CROSS_REACH);
+            double reach = crossReach(cell);
             double x = cell.centreX();
             double y = cell.centreY();
             g.moveTo(x - reach, y - reach);
@@ -155,6 +153,11 @@ final class CellPainter {
             g.lineTo(x + reach, y - reach);
         }
         g.stroke();
+    }
+
+    static double crossReach(Box cell) {
+        double smaller = Math.min(cell.width(), cell.height());
+        return Math.max(Math.min(CROSS_REACH_MIN, cell.width() / 4), smaller * CROSS_REACH);
     }
 
     /// Diagonal lines, clipped to the cell by calculation: x + y is constant along each.

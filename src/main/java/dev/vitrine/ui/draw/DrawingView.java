@@ -225,6 +225,11 @@ public final class DrawingView extends Region {
         return source.draw(moment(width, 0), measure).height();
     }
 
+    /// The drawing that a view of this size would show. Nothing is painted.
+    public Drawing drawingAt(double width, double height) {
+        return overlay.apply(source.draw(moment(width, height), measure));
+    }
+
     /// The current drawing, in pixels at 100 %.
     public Drawing drawing() {
         drawIfOutdated();
@@ -262,7 +267,7 @@ public final class DrawingView extends Region {
         }
         isOutdated = false;
         Drawing before = drawing;
-        drawing = overlay.apply(source.draw(moment(width, height), measure));
+        drawing = drawingAt(width, height);
         scrollY = Math.clamp(scrollY, 0, Math.max(0, drawing.height() - height));
         canvas.show(before, drawing, look(width, height));
         if (getAccessibleText() == null || focusedElement == null) {

@@ -5,28 +5,33 @@ import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 import dev.vitrine.ui.theme.Typeface;
 
-import javafx.scene.paint.Color;
-
-import java.util.Locale;
+import java.util.function.Function;
 
 /// Writes a drawing as SVG. Needs no window. Text uses the bundled fonts where they are installed,
 /// else similar ones.
 public final class SvgPainter {
-    private static final double CELL_ARC = 2.5;
-    private static final double HATCH = 4.5;
-    private static final double BAR = 3;
+    private static final double RESTART_SIZE = 15;
 
-    private final Palette palette;
+    private final Function<Tint, String> colors;
     private final StringBuilder svg = new StringBuilder();
 
-    private SvgPainter(Palette palette) {
-        this.palette = palette;
+    private SvgPainter(Function<Tint, String> colors) {
+        this.colors = colors;
+    }
+
+    /// The elements of one shape.
+    ///
+    /// @param colors gives the CSS value of a colour
+    public static String of(Shape shape, Function<Tint, String> colors) {
+        SvgPainter painter = new SvgPainter(colors);
+        painter.paint(shape);
+        return painter.svg.toString();
     }
 
     /// @param ground the background
     /// @param title the title of the document
     public static String of(Drawing drawing, Palette palette, Ink ground, String title) {
-        SvgPainter painter = new SvgPainter(palette);
+        SvgPainter painter = new SvgPainter(palette::hex);
         painter.svg
                 .append("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"")
                 .append(number(drawing.width()))
@@ -46,9 +51,17 @@ public final class SvgPainter {
         switch (shape) {
             case Shape.Plate plate -> plate(plate);
             case Shape.Label label -> label(label);
-            case Shape.Cells cells -> cells(cells);
-            case Shape.Line(double x1, double y1, double x2, double y2, double width, Tint tint) ->
-                    line(x1, y1, x2, y2).stroke(tint, width, Shape.Dash.SOLID).end();
+            case Shape.Cells cells -> svg.append(new SvgCells(cells, colors).markup());
+            case Shape.Line(
+                            double x1,
+                            double y1,
+                            double x2,
+                            double y2,
+                            double width,
+                            Tint tint) -> {
+                double shift = width % 2 == 1 ? 0.5 : 0;
+                line(x1 + shift, y1, x2 + shift, y2).stroke(tint, width, Shape.Dash.SOLID).end();
+            }
             case Shape.Path path -> path(path);
             case Shape.Wire wire ->
                     open("path")
@@ -65,7 +78,11 @@ public final class SvgPainter {
                             .edge(ring.tint(), ring.width(), Shape.Dash.SOLID)
                             .end();
             case Shape.Bars bars -> bars(bars);
-            case Shape.Icon icon -> icon(icon);
+            case Shape.Icon icon -> {
+                svg.append("<g stroke-linecap=\"round\">");
+                icon(icon);
+                svg.append("</g>\n");
+            }
             case Shape.Translucent translucent -> {
                 svg.append("<g opacity=\"").append(number(translucent.opacity())).append("\">\n");
                 translucent.shapes().forEach(this::paint);
@@ -122,8 +139,11 @@ public final class SvgPainter {
         TextStyle style = label.style();
         String family = style.isMono() ? "JetBrains Mono, monospace" : "Inter, sans-serif";
         open("text")
-                .attribute("x", number(label.box().x()))
-                .attribute("y", number(label.box().centreY() + style.baselineBelowCentre()))
+                .attribute("x", Long.toString(Math.round(label.box().x())))
+                .attribute(
+                        "y",
+                        Long.toString(
+                                Math.round(label.box().centreY() + style.baselineBelowCentre())))
                 .attribute("font-family", family)
                 .attribute("font-size", number(style.size()))
                 .attribute("font-weight", weight(style.typeface()))
@@ -139,71 +159,6 @@ public final class SvgPainter {
             case MEDIUM -> "500";
             case REGULAR, MONO -> "400";
         };
-    }
-
-    private void cells(Shape.Cells cells) {
-        for (int i = 0; i < cells.count(); i++) {
-            Box first = cells.first();
-            Box box =
-                    new Box(
-                            first.x() + i * cells.pitch(),
-                            first.y(),
-                            first.width(),
-                            first.height());
-            Tint tint = cells.tint();
-            switch (cells.look()) {
-                case SOLID -> rect(box, CELL_ARC).fill(tint).end();
-                case HATCHED -> {
-                    rect(box, CELL_ARC).fill(tint).attribute("fill-opacity", "0.28").end();
-                    hatch(box, tint);
-                }
-                case OPEN -> outline(box, tint);
-                case BARRED -> {
-                    rect(box, CELL_ARC).fill(tint).attribute("fill-opacity", "0.28").end();
-                    for (double x = box.x(); x < box.right() - BAR; x += 2 * BAR) {
-                        rect(new Box(x, box.y(), BAR, box.height()), 0).fill(tint).end();
-                    }
-                }
-                case GHOST -> {
-                    outline(box, tint);
-                    cross(box, tint);
-                }
-                case CUT -> {
-                    Box lower = new Box(box.x(), box.centreY(), box.width(), box.height() / 2);
-                    rect(lower, 0).fill(tint).end();
-                    outline(box, tint);
-                }
-                case LOST -> {
-                    rect(box, CELL_ARC).fill(tint).attribute("fill-opacity", "0.3").end();
-                    outline(box, tint);
-                    cross(box, tint);
-                }
-            }
-        }
-    }
-
-    private void outline(Box box, Tint tint) {
-        rect(box.inset(0.5), CELL_ARC).stroke(tint, 1, Shape.Dash.DASHED).end();
-    }
-
-    private void cross(Box box, Tint tint) {
-        double reach = Math.min(2.5, box.width() / 4);
-        double x = box.centreX();
-        double y = box.centreY();
-        line(x - reach, y - reach, x + reach, y + reach).stroke(tint, 1.2, Shape.Dash.SOLID).end();
-        line(x - reach, y + reach, x + reach, y - reach).stroke(tint, 1.2, Shape.Dash.SOLID).end();
-    }
-
-    private void hatch(Box box, Tint tint) {
-        for (double sum = box.x() + box.y() + HATCH / 2;
-                sum < box.right() + box.bottom();
-                sum += HATCH) {
-            double x1 = Math.max(box.x(), sum - box.bottom());
-            double x2 = Math.min(box.right(), sum - box.y());
-            if (x1 < x2) {
-                line(x1, sum - x1, x2, sum - x2).stroke(tint, 1.1, Shape.Dash.SOLID).end();
-            }
-        }
     }
 
     private void bars(Shape.Bars bars) {
@@ -236,7 +191,9 @@ public final class SvgPainter {
                         .attribute("x", number(x))
                         .attribute("y", number(y + 5))
                         .attribute("text-anchor", "middle")
-                        .attribute("font-size", "15")
+                        .attribute("font-family", "Inter, sans-serif")
+                        .attribute("font-weight", weight(Typeface.SEMIBOLD))
+                        .attribute("font-size", number(RESTART_SIZE))
                         .fill(tint);
                 svg.append(">↻</text>\n");
             }
@@ -328,7 +285,7 @@ public final class SvgPainter {
     }
 
     private SvgPainter fill(Tint tint) {
-        return attribute("fill", color(tint));
+        return attribute("fill", colors.apply(tint));
     }
 
     private SvgPainter stroke(Tint tint, double width, Shape.Dash dash) {
@@ -336,7 +293,7 @@ public final class SvgPainter {
     }
 
     private SvgPainter edge(Tint tint, double width, Shape.Dash dash) {
-        attribute("stroke", color(tint)).attribute("stroke-width", number(width));
+        attribute("stroke", colors.apply(tint)).attribute("stroke-width", number(width));
         return switch (dash) {
             case SOLID -> this;
             case DASHED -> attribute("stroke-dasharray", "4 3.5");
@@ -349,19 +306,11 @@ public final class SvgPainter {
         svg.append("/>\n");
     }
 
-    private String color(Tint tint) {
-        Color color = palette.color(tint);
-        return String.format(
-                Locale.ROOT,
-                "#%02x%02x%02x",
-                Math.round(color.getRed() * 255),
-                Math.round(color.getGreen() * 255),
-                Math.round(color.getBlue() * 255));
-    }
-
-    private static String number(double value) {
-        String text = String.format(Locale.ROOT, "%.2f", value);
-        return text.endsWith(".00") ? text.substring(0, text.length() - 3) : text;
+    static String number(double value) {
+        long hundredths = Math.round(value * 100);
+        return hundredths % 100 == 0
+                ? Long.toString(hundredths / 100)
+                : Double.toString(hundredths / 100.0);
     }
 
     /// Escapes text, and replaces characters that XML does not allow.

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.export;
 
+import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.FileErrors;
@@ -12,6 +13,7 @@ import dev.vitrine.ui.film.DatedStage;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
 import dev.vitrine.ui.film.Filming;
+import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.FilmBar;
@@ -19,6 +21,8 @@ import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.TimeTravel;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.ui.web.PageFile;
+import dev.vitrine.ui.web.RunPage;
 
 import javafx.application.Platform;
 import javafx.stage.FileChooser.ExtensionFilter;
@@ -29,9 +33,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 
-/// Exports a span of the run as pictures, drawn with the stage's current look. One export runs at a
-/// time. All methods are for the JavaFX thread.
+/// Exports a span of the run as pictures with the stage's current look, or as a web page. One
+/// export runs at a time. All methods are for the JavaFX thread.
 public final class Films {
     private final FilmBar bar;
     private final TimeTravel travel;
@@ -42,6 +49,9 @@ public final class Films {
     private final StageLayout stage;
     private Theme theme = Theme.DARK;
     private @Nullable Filming filming;
+
+    /// Whether the page that is being made is still wanted.
+    private volatile boolean isSharing;
 
     /// @param model has the selection
     /// @param stage has the zoom level
@@ -59,7 +69,8 @@ public final class Films {
         this.notifications = notifications;
         this.model = model;
         this.stage = stage;
-        bar = new FilmBar(time, this::film, this::stop);
+        bar = new FilmBar(time, this::film, this::share, this::stop);
+        time.onShare(bar::openForPage);
         time.onFilm(bar::open);
     }
 
@@ -114,6 +125,53 @@ public final class Films {
                 });
     }
 
+    private void share(RunPart part) {
+        if (part.isTooLong()) {
+            notifications.error(RunPart.advice());
+            return;
+        }
+        Path to = files.toWrite(new ExtensionFilter(english("Web page"), "*.html"), "run.html");
+        if (to == null) {
+            return;
+        }
+        Recording run = travel.recording();
+        isSharing = true;
+        bar.show(0, part.frames());
+        Futures.whenDone(
+                commands.ask(() -> writePage(run, part, to)),
+                (result, failure) -> {
+                    bar.showForm();
+                    if (failure != null) {
+                        notifications.error(String.valueOf(failure.getMessage()));
+                    } else {
+                        notifications.report(String.valueOf(result));
+                    }
+                });
+    }
+
+    /// Not for the JavaFX thread.
+    ///
+    /// @return what to tell the user
+    private String writePage(Recording run, RunPart part, Path to) {
+        IntPredicate goesOn =
+                made -> {
+                    Platform.runLater(() -> bar.show(made, part.frames()));
+                    return isSharing;
+                };
+        Optional<String> page =
+                RunPage.of(run, PageFile.titleOf(to), part, ZoneId.systemDefault(), goesOn);
+        if (page.isEmpty()) {
+            return say("Stopped. No page was saved.");
+        }
+        try {
+            PageFile.write(page.get(), to);
+            return say("Saved: %s", to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    say("Cannot write to %s: %s", to, FileErrors.whyNotWritten(e)), e);
+        }
+    }
+
     private static String saved(int made, long planned, Path to) {
         return made == planned
                 ? say("Saved: %s", to)
@@ -137,6 +195,7 @@ public final class Films {
 
     /// Closes with the window. Waits until the finished pictures are written.
     public void close() {
+        isSharing = false;
         if (filming != null) {
             filming.close();
         }
@@ -144,6 +203,7 @@ public final class Films {
 
     /// Stops the export. The pictures made so far are kept.
     void stop() {
+        isSharing = false;
         if (filming != null) {
             filming.stop();
         }

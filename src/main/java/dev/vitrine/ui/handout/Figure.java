@@ -1,9 +1,31 @@
 package dev.vitrine.ui.handout;
 
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SvgPainter;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Theme;
 
 /// A picture of the stage.
 ///
 /// @param svg an `svg` element
 /// @param shown the part of it that has content
-public record Figure(String caption, String svg, Box shown) {}
+public record Figure(String caption, String svg, Box shown) {
+    /// Around the content of a picture.
+    private static final double MARGIN = 8;
+
+    /// @param drawing in the light theme
+    public static Figure of(Drawing drawing, String caption) {
+        Box used = Box.union(drawing.shapes().stream().map(Shape::bounds).toList()).inset(-MARGIN);
+        return new Figure(
+                caption,
+                SvgPainter.of(drawing, Theme.LIGHT.palette(), Ink.STAGE, caption),
+                Box.around(
+                        Math.max(0, used.x()),
+                        Math.max(0, used.y()),
+                        Math.min(drawing.width(), used.right()),
+                        Math.min(drawing.height(), used.bottom()),
+                        0));
+    }
+}

@@ -1,11 +1,11 @@
 package dev.vitrine.ui.handout;
 
-/// Writes an HTML document. All texts and values are escaped.
-final class Html {
-    private final StringBuilder page = new StringBuilder("<!DOCTYPE html>\n");
+/// Writes HTML. All texts and values are escaped.
+public final class Html {
+    private final StringBuilder page = new StringBuilder();
 
     /// @param attributes names and values in turn
-    Html open(String element, String... attributes) {
+    public Html open(String element, String... attributes) {
         page.append('<').append(element);
         for (int i = 0; i < attributes.length; i += 2) {
             page.append(' ')
@@ -18,13 +18,13 @@ final class Html {
         return this;
     }
 
-    Html close(String element) {
+    public Html close(String element) {
         page.append("</").append(element).append(">\n");
         return this;
     }
 
     /// An element with only text; nothing if the text is empty.
-    Html text(String element, String text, String... attributes) {
+    public Html text(String element, String text, String... attributes) {
         if (!text.isEmpty()) {
             open(element, attributes);
             page.append(escaped(text));
@@ -33,8 +33,30 @@ final class Html {
         return this;
     }
 
+    /// Closes an element within a line, where a line break would be a space.
+    public Html closeInline(String element) {
+        page.append("</").append(element).append('>');
+        return this;
+    }
+
+    /// An element without content.
+    public Html empty(String element, String... attributes) {
+        return open(element, attributes).close(element);
+    }
+
+    /// Text without an element.
+    public Html words(String text) {
+        page.append(escaped(text));
+        return this;
+    }
+
+    /// Begins a document.
+    Html doctype() {
+        return insert("<!DOCTYPE html>\n");
+    }
+
     /// @param markup is not escaped
-    Html insert(String markup) {
+    public Html insert(String markup) {
         page.append(markup);
         return this;
     }

@@ -17,15 +17,16 @@ import java.util.stream.DoubleStream;
 
 /// What all hand-outs share: one HTML file without scripts, its header and its pictures. The file
 /// contains only the pictures that it shows.
-final class Sheet {
+public final class Sheet {
     private static final String STYLE = "handout.css";
 
     private final Html html = new Html();
     private final List<Figure> figures = new ArrayList<>();
 
     /// @param language a tag such as `de` or `pt-BR`
-    Sheet(String title, String language) {
-        html.open("html", "lang", language)
+    public Sheet(String title, String language) {
+        html.doctype()
+                .open("html", "lang", language)
                 .open("head")
                 .open("meta", "charset", "utf-8")
                 .open("meta", "name", "viewport", "content", "width=device-width,initial-scale=1")
@@ -50,14 +51,14 @@ final class Sheet {
         }
     }
 
-    Html html() {
+    public Html html() {
         return html;
     }
 
     /// Ends the header with these paragraphs.
     ///
     /// @param hasName whether the student writes a name on the paper
-    void begin(boolean hasName, String... paragraphs) {
+    public void begin(boolean hasName, String... paragraphs) {
         for (String each : paragraphs) {
             html.text("p", each);
         }
@@ -72,7 +73,7 @@ final class Sheet {
         }
     }
 
-    void figure(@Nullable Figure figure) {
+    public void figure(@Nullable Figure figure) {
         if (figure != null) {
             html.open("figure");
             picture(figure);
@@ -81,7 +82,7 @@ final class Sheet {
     }
 
     /// On a phone the picture is large enough to read, and can be moved sideways. A tap sets the
-    /// checkbox, which shows it whole without a script.
+    /// checkbox, which shows it whole, without its letters and without a script.
     void picture(@Nullable Figure figure) {
         if (figure != null) {
             if (!figures.contains(figure)) {
@@ -117,7 +118,7 @@ final class Sheet {
     }
 
     /// The whole file. It defines each picture once, because answers are in the page twice.
-    String end() {
+    public String end() {
         html.close("main").open("svg", "class", "shapes", "aria-hidden", "true").open("defs");
         for (Figure figure : figures) {
             html.open("g", "id", id(figure)).insert(figure.svg()).close("g");

@@ -332,17 +332,8 @@ final class LessonStrip extends Strip {
     }
 
     private Label verdict(ShownQuestion asked) {
-        String phrase =
-                asked.given() == null
-                        ? english("The right answer: %s")
-                        : asked.isRight()
-                                ? english("Right: %s")
-                                : english("Not quite. Right answer: %s");
         boolean wrong = asked.given() != null && !asked.isRight();
-        return line(
-                say(phrase, asked.because()),
-                wrong ? LessonStyles.WRONG : LessonStyles.RIGHT,
-                "verdict");
+        return line(asked.verdict(), wrong ? LessonStyles.WRONG : LessonStyles.RIGHT, "verdict");
     }
 
     /// The student's answer as text.

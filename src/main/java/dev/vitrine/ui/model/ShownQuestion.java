@@ -184,6 +184,15 @@ public record ShownQuestion(
                 .findFirst();
     }
 
+    /// What the student reads when the right answer is known.
+    public String verdict() {
+        return say(
+                given == null
+                        ? "The right answer: %s"
+                        : isRight() ? "Right: %s" : "Not quite. Right answer: %s",
+                because);
+    }
+
     public boolean isRight() {
         return given != null && given.equals(right);
     }

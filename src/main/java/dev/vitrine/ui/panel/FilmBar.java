@@ -5,12 +5,14 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
+import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
@@ -23,7 +25,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Chooses the span of the run that is exported as pictures, and shows the progress.
+/// Chooses the span of the run that is exported as pictures or as a web page, and shows the
+/// progress.
 @SuppressWarnings("NullAway.Init")
 public final class FilmBar extends ResponsiveRow {
     private static final long LATELY_MS = 10_000;
@@ -44,6 +47,8 @@ public final class FilmBar extends ResponsiveRow {
     @FXML private ComboBox<Integer> perSecond;
     @FXML private ComboBox<Integer> size;
     @FXML private Label count;
+    @FXML private CheckBox contents;
+    @FXML private Label about;
     @FXML private Button save;
     @FXML private Button close;
     @FXML private Label making;
@@ -51,18 +56,23 @@ public final class FilmBar extends ResponsiveRow {
     @FXML private Button stop;
     private final TimeBar time;
     private final Consumer<FilmPlan> onSave;
+    private final Consumer<RunPart> onShare;
     private final Runnable onStop;
 
     /// The controls that choose; empty until the bar is first opened.
     private List<Node> form = List.of();
 
+    private boolean isPage;
     private long fromMs;
     private long toMs;
 
     /// @param time its slider sets the start and the end
-    /// @param onSave starts an export
+    /// @param onSave starts an export of pictures
+    /// @param onShare starts the export of a web page
     /// @param onStop stops the export
-    public FilmBar(TimeBar time, Consumer<FilmPlan> onSave, Runnable onStop) {
+    public FilmBar(
+            TimeBar time, Consumer<FilmPlan> onSave, Consumer<RunPart> onShare, Runnable onStop) {
+        this.onShare = onShare;
         this.time = time;
         this.onSave = onSave;
         this.onStop = onStop;
@@ -82,12 +92,13 @@ public final class FilmBar extends ResponsiveRow {
         to.setOnAction(event -> choose(Math.min(fromMs, here()), here()));
         lately.setOnAction(event -> lately());
         close.setOnAction(event -> close());
-        save.setOnAction(event -> onSave.accept(plan()));
+        contents.setOnAction(event -> show());
+        save.setOnAction(event -> save());
         stop.setOnAction(event -> onStop.run());
         setSteps(
                 List.of(
                         tight -> PanelParts.show(lately, !tight),
-                        tight -> PanelParts.show(size, !tight)));
+                        tight -> PanelParts.show(size, !tight && !isPage)));
     }
 
     private <T> void offer(ComboBox<T> field, List<T> choices, T first, Function<T, String> text) {
@@ -108,13 +119,38 @@ public final class FilmBar extends ResponsiveRow {
         field.setOnAction(event -> show());
     }
 
-    /// Opens with the last ten seconds.
+    /// Opens for pictures, with the last ten seconds.
     public void open() {
+        open(false);
+        lately();
+    }
+
+    private void open(boolean forPage) {
         if (form.isEmpty()) {
             load();
         }
+        isPage = forPage;
+        List.of(kind, perSecond, size, count).forEach(each -> PanelParts.show(each, !isPage));
+        List.of(contents, about).forEach(each -> PanelParts.show(each, isPage));
         PanelParts.show(this, true);
-        lately();
+    }
+
+    /// Opens for a web page, with the whole run.
+    public void openForPage() {
+        open(true);
+        choose(time.state().firstMs(), time.state().lastMs());
+    }
+
+    private RunPart part() {
+        return new RunPart(fromMs, toMs, contents.isSelected());
+    }
+
+    private void save() {
+        if (isPage) {
+            onShare.accept(part());
+        } else {
+            onSave.accept(plan());
+        }
     }
 
     private void close() {
@@ -164,6 +200,8 @@ public final class FilmBar extends ResponsiveRow {
                         tooMany ? "%s: too many" : "%s",
                         say("%s {picture|pictures}", NumberFormats.grouped(pictures))));
         count.getStyleClass().setAll("label", tooMany ? "v-tone-bad" : Styles.MUTED);
+        about.setText(part().isTooLong() ? RunPart.advice() : part().aboutContents());
+        about.getStyleClass().setAll("label", part().isTooLong() ? "v-tone-bad" : Styles.MUTED);
         time.markSpan(fromMs, toMs);
         fit();
     }

@@ -125,6 +125,7 @@ public final class TimeBar extends HBox {
     @FXML private MenuItem open;
     @FXML private MenuItem events;
     @FXML private MenuItem film;
+    @FXML private MenuItem share;
 
     /// The shown moment, and its time of day.
     @FXML private Text then;
@@ -182,6 +183,10 @@ public final class TimeBar extends HBox {
     /// @param form lets the user choose a span to export as pictures
     public void onFilm(Runnable form) {
         film.setOnAction(event -> form.run());
+    }
+
+    public void onShare(Runnable form) {
+        share.setOnAction(event -> form.run());
     }
 
     /// @param form asks how two clusters differ, beside the given button

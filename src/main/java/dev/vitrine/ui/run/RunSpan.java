@@ -55,7 +55,7 @@ public record RunSpan(Mark from, Mark to) {
     }
 
     /// Moments at equal distances, with the first and the last one. Slow.
-    List<RecordedMoment> read(Recording recording) {
+    public List<RecordedMoment> read(Recording recording) {
         RecordedRun run = new RecordedRun(recording);
         List<RecordedMoment> moments = new ArrayList<>();
         if (!isEmpty()) {

@@ -102,6 +102,11 @@ public final class SidesLayout implements DrawingSource {
         return below > 0 && left.moved(gesture);
     }
 
+    /// Lets the right stage read its records from elsewhere.
+    public void setRightContents(RecordContents contents) {
+        right.setContents(contents);
+    }
+
     /// The state of the right cluster for the next drawings.
     public void showRight(Snapshot snapshot) {
         onRight = snapshot;

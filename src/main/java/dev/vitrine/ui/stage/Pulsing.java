@@ -16,7 +16,7 @@ import java.util.List;
 ///
 /// A control is a button whose value is an [Effect]. Its action is [DrawingAction.Verb#TURN], or
 /// what the button does anyway.
-final class Pulsing {
+public final class Pulsing {
     /// What a control does.
     enum Effect implements DrawnElement.Value {
         /// Starts, sends or repairs something.
@@ -51,7 +51,7 @@ final class Pulsing {
         }
     }
 
-    static boolean isOfTurn(DrawnElement element) {
+    public static boolean isOfTurn(DrawnElement element) {
         return element.value() instanceof Effect;
     }
 

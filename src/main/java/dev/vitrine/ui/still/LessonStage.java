@@ -16,6 +16,10 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.handout.Figure;
+import dev.vitrine.ui.handout.LessonTranscript;
+import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.sides.SideHistory;
 import dev.vitrine.ui.sides.SidesLayout;
 import dev.vitrine.ui.stage.StageLayout;
@@ -23,6 +27,7 @@ import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.stage.StepNeeds;
 import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +37,13 @@ import java.util.Set;
 
 /// Draws the stage of a lesson for its hand-out, as the lesson view shows it: with the contents of
 /// records, and only with labels that the lesson has explained.
-public final class LessonStage {
+public final class LessonStage implements LessonTranscript.Stage {
+    /// On A4 paper its texts are still readable.
+    private static final double WIDTH = 1_000;
+
+    /// More partitions need more height.
+    private static final double[] HEIGHTS = {460, 520, 580, 640, 700, 760, 820};
+
     private final Lesson lesson;
     private final StillSnapshots snapshots;
     private final StageLayout layout = new StageLayout();
@@ -60,7 +71,7 @@ public final class LessonStage {
         if (known != null && terms != null) {
             terms.addAll(known);
         }
-        layout.setContents(StillRecords.of(player.run()));
+        layout.setContents(StillRecords.of(player.run()::latest));
         layout.setReceived(player.run().workload().history()::newest);
         RightSide side = player.right();
         this.sides =
@@ -69,13 +80,14 @@ public final class LessonStage {
                         : new SidesLayout(
                                 layout,
                                 SideHistory.follow(lesson, side),
-                                StillRecords.of(side.run()),
+                                StillRecords.of(side.run()::latest),
                                 side.run().workload().history()::newest);
     }
 
     /// A step has begun. Its terms are explained from now on.
     ///
     /// @param number the chapter and the step: `2.3`
+    @Override
     public void begin(String number, Step step) {
         guidance = step.guidance();
         actions = step.actions();
@@ -97,11 +109,13 @@ public final class LessonStage {
     }
 
     /// What the texts of the step refer to. Some signs are drawn only for a reference.
+    @Override
     public void refer(List<Reference> all) {
         references = all;
     }
 
     /// A step points at things.
+    @Override
     public void follow(ViewDirective.Resolved directive) {
         if (directive.selected() != null) {
             // A group that the lesson asks about is shown in full, also in the next steps.
@@ -110,9 +124,10 @@ public final class LessonStage {
         }
     }
 
-    /// The state for the next picture. For the player's thread.
-    public Snapshot now() {
-        return snapshots.next(snapshots.varies(guidance));
+    @Override
+    public Figure draw(String caption) {
+        Snapshot now = snapshots.next(snapshots.varies(guidance));
+        return Figure.of(HeadlessDrawing.of(() -> onPaper(now)), caption);
     }
 
     private Drawing drawAt(Snapshot snapshot, Palette palette, double width, double height) {
@@ -135,34 +150,23 @@ public final class LessonStage {
                         selected,
                         palette);
         FontMeasure measure = new FontMeasure();
-        DrawingSource source = layout;
         if (sides != null) {
             sides.showRight(snapshots.onRight());
-            source = sides;
         }
-        Drawing drawn = source.draw(input, measure);
-        for (int again = 1; again < StillRecords.DRAWINGS_MAX; again++) {
-            Drawing next = source.draw(input, measure);
-            if (next.equals(drawn)) {
-                return next;
-            }
-            drawn = next;
-        }
-        return drawn;
+        DrawingSource source = sides == null ? layout : sides;
+        return StillRecords.settled(() -> source.draw(input, measure));
     }
 
-    /// Draws the cluster for paper, where pale texts are hard to read: nothing is dimmed. For the
-    /// JavaFX thread.
-    ///
-    /// @param heights the first one is taken at which the contents of records have room; if they
-    ///   never have, the very first
-    public Drawing draw(Snapshot snapshot, Palette palette, double width, double... heights) {
-        for (double height : heights) {
-            Drawing drawing = drawAt(snapshot, palette, width, height);
+    /// Draws the cluster for paper, where pale texts are hard to read: nothing is dimmed. It takes
+    /// the first height at which the contents of records have room; if they never have, the lowest.
+    private Drawing onPaper(Snapshot snapshot) {
+        Palette palette = Theme.LIGHT.palette();
+        for (double height : HEIGHTS) {
+            Drawing drawing = drawAt(snapshot, palette, WIDTH, height);
             if (layout.level() == ZoomLevel.RECORDS) {
                 return drawing;
             }
         }
-        return drawAt(snapshot, palette, width, heights[0]);
+        return drawAt(snapshot, palette, WIDTH, HEIGHTS[0]);
     }
 }

@@ -100,20 +100,31 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     /// The window shows one of the moments. On the player's thread.
     abstract void lookAt(String name, StillWindow shownIn);
 
-    private void look(Guidance after) {
+    final StillWindow window() {
+        return window;
+    }
+
+    /// Puts a state on the stage, before [#lookAt]. On the player's thread.
+    ///
+    /// @param onRight that of a second cluster; empty for none
+    void show(Snapshot snapshot, Snapshot onRight) {
+        HeadlessDrawing.run(() -> {
+            window.showRight(onRight);
+            window.show(snapshot, varies);
+        });
+    }
+
+    final void look(Guidance after) {
         varies = snapshots.varies(after);
         shown = snapshots.next(varies);
     }
 
     /// The cluster's time stands still meanwhile, so that a slow computer causes no timeouts.
-    private void take(String name) {
+    final void take(String name) {
         boolean wasPaused = clock.isPaused();
         clock.pause();
         try {
-            HeadlessDrawing.run(() -> {
-                window.showRight(snapshots.onRight());
-                window.show(shown, varies);
-            });
+            show(shown, snapshots.onRight());
             lookAt(name, window);
         } finally {
             if (!wasPaused) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,13 @@ final class StillSnapshots {
     }
 
     private synchronized Snapshot withAllClients(Snapshot now) {
-        Map<String, ClientView> all = new LinkedHashMap<>(clients);
+        return withClients(now, clients.values());
+    }
+
+    /// A state that still has those of these clients that closed long ago.
+    static Snapshot withClients(Snapshot now, Collection<ClientView> earlier) {
+        Map<String, ClientView> all = new LinkedHashMap<>();
+        earlier.forEach(client -> all.put(client.name(), client));
         now.clients().forEach(client -> all.put(client.name(), client));
         return now.with(now.topics(), List.copyOf(all.values()), now.groups());
     }

@@ -13,12 +13,14 @@ import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
 import dev.vitrine.ui.common.WindowPreferences.Motion;
+import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.sides.SideHistory;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.theme.Theme;
@@ -51,14 +53,14 @@ final class StillWindow implements AutoCloseable {
         window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
 
         model().glossaryProperty().set(library.glossary());
-        contents = StillRecords.of(player.run());
+        contents = StillRecords.of(player.run()::latest);
         history = player.run().workload().history();
         RightSide side = player.right();
         if (side != null) {
             window.layout()
                     .showSides(
                             SideHistory.follow(player.lesson(), side),
-                            StillRecords.of(side.run()),
+                            StillRecords.of(side.run()::latest),
                             side.run().workload().history()::newest);
         }
         window.layout().open();
@@ -69,6 +71,10 @@ final class StillWindow implements AutoCloseable {
 
     LessonModel model() {
         return window.lesson();
+    }
+
+    LessonLayout layout() {
+        return window.layout();
     }
 
     /// Shows what a step points at.
@@ -136,7 +142,7 @@ final class StillWindow implements AutoCloseable {
         return new Box(area.getMinX(), area.getMinY(), area.getWidth(), area.getHeight());
     }
 
-    private void hidePorts() {
+    void hidePorts() {
         Set<Term> known = model().termsProperty().get();
         if (known != null && known.contains(Term.PORT)) {
             Set<Term> others = new LinkedHashSet<>(known);

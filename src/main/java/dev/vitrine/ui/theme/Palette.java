@@ -3,6 +3,7 @@ package dev.vitrine.ui.theme;
 import javafx.scene.paint.Color;
 
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,6 +55,28 @@ public final class Palette {
         return base == null
                 ? color(tint.ink())
                 : color(base).interpolate(color(tint.ink()), tint.share());
+    }
+
+    /// A colour as CSS has it: `#2563eb`.
+    public String hex(Tint tint) {
+        Color color = color(tint);
+        return String.format(
+                Locale.ROOT,
+                "#%02x%02x%02x",
+                Math.round(color.getRed() * 255),
+                Math.round(color.getGreen() * 255),
+                Math.round(color.getBlue() * 255));
+    }
+
+    /// The tint that a drawing has with this palette, where it has `tint` with another one.
+    public Tint inPlaceOf(Tint tint, Palette other) {
+        Tint base = tint.base();
+        return base == null
+                ? tint
+                : Tint.mix(
+                        tint.ink(),
+                        tint.share() == other.paleShare ? paleShare : tint.share(),
+                        inPlaceOf(base, other));
     }
 
     /// How much of its hue a follower's cell has.

@@ -1,10 +1,9 @@
-package dev.vitrine.ui.still;
+package dev.vitrine.ui.run;
 
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.run.LogRange;
-import dev.vitrine.run.Run;
 import dev.vitrine.run.RunData;
-import dev.vitrine.ui.run.ShownLogs;
+import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.view.logs.StageRecords;
 
@@ -16,20 +15,32 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /// Reads the logs of a run at once, for still pictures.
-final class StillRecords {
+public final class StillRecords {
     /// A drawing asks for records, and the next one shows them. It may then ask for more, for
     /// example when they need more room than expected.
-    static final int DRAWINGS_MAX = 8;
+    public static final int DRAWINGS_MAX = 8;
 
     private StillRecords() {}
 
     /// The records for the stage. The clock of their cache jumps, so that no drawing waits for it.
-    static RecordContents of(Run run) {
-        Optional<RunData> data = Optional.of(run.latest());
+    public static RecordContents of(Supplier<RunData> shown) {
         AtomicLong nanos = new AtomicLong();
         return new StageRecords(
-                new ShownLogs(() -> data, StillRecords::readNow),
+                new ShownLogs(() -> Optional.of(shown.get()), StillRecords::readNow),
                 () -> nanos.addAndGet(Duration.ofMinutes(1).toNanos()));
+    }
+
+    /// Draws until the drawing has all the records that it asks for.
+    public static Drawing settled(Supplier<Drawing> draw) {
+        Drawing drawn = draw.get();
+        for (int again = 1; again < DRAWINGS_MAX; again++) {
+            Drawing next = draw.get();
+            if (next.equals(drawn)) {
+                break;
+            }
+            drawn = next;
+        }
+        return drawn;
     }
 
     private static CompletableFuture<LogRange> readNow(Supplier<LogRange> read) {

@@ -1,0 +1,40 @@
+# Publishes the course as a static site: English at the root, German in de/.
+name: Pages
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency: pages
+jobs:
+  export:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn -B -q package -DskipTests
+      - run: target/vitrine/bin/vitrine export course --html target/site --language en
+      - run: target/vitrine/bin/vitrine export course --html target/site/de --language de
+      - run: npm ci --prefix src/test/js
+      - run: node src/test/js/pages.mjs target/site/index.html target/site/lessons/*.html
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: target/site
+  publish:
+    needs: export
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v4

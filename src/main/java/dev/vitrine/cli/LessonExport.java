@@ -1,0 +1,107 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.still.LessonFilming;
+import dev.vitrine.ui.still.LessonRecording;
+import dev.vitrine.ui.web.CourseLinks;
+import dev.vitrine.ui.web.CourseSite;
+import dev.vitrine.ui.web.PageTooLargeException;
+
+import picocli.CommandLine;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Writes lessons as web pages that play them.
+///
+/// @param library has the language and the glossary
+record LessonExport(LessonLibrary library, CommandLine command) {
+    /// Goes on after a lesson that fails, so that one run names all of them.
+    ///
+    /// @return whether all pages were written
+    boolean writeCourse(Path folder) throws InterruptedException {
+        if (Files.isRegularFile(folder) || new PageOutput(folder, command).isStandard()) {
+            throw new CommandException("a course needs a folder, and " + folder + " is none");
+        }
+        if (!library.missing().isEmpty()) {
+            throw new CommandException(
+                    "the course names lessons that do not exist: "
+                            + String.join(", ", library.missing()));
+        }
+        List<Path> files = library.files();
+        CourseSite site = new CourseSite(library, files.stream().map(library::open).toList());
+        new PageOutput(folder.resolve(CourseSite.INDEX), command)
+                .write(site.index(), "The page of the course");
+        boolean isWhole = true;
+        for (int i = 0; i < files.size(); i++) {
+            Lesson lesson = site.lessons().get(i);
+            Path to = CourseSite.file(folder, lesson);
+            isWhole &= write(files.get(i), lesson.inCase(1), site.linksOf(lesson), to);
+        }
+        return isWhole;
+    }
+
+    /// @return whether the page was written
+    boolean write(Path file, Lesson lesson, CourseLinks links, Path to)
+            throws InterruptedException {
+        PageOutput out = new PageOutput(to, command);
+        out.check(file, "the page would overwrite the lesson");
+        LessonSheet sheet = new LessonSheet(lesson, library, true);
+        Optional<String> page =
+                lesson.isExercise() ? Optional.of(sheet.ofExercise(file)) : play(sheet, links);
+        page.ifPresent(text -> out.write(text, "The page"));
+        return page.isPresent();
+    }
+
+    /// Empty if the lesson has failed. Its sentences would not fit its pictures then.
+    private Optional<String> play(LessonSheet sheet, CourseLinks links)
+            throws InterruptedException {
+        Lesson lesson = sheet.lesson();
+        HeadlessDrawing.start();
+        try (LessonRecording left = new LessonRecording();
+                LessonRecording right = new LessonRecording();
+                SnapshotFeed feed = new SnapshotFeed(left.hub());
+                Player player =
+                        Player.open(
+                                lesson,
+                                lesson.timings(),
+                                left.hub(),
+                                right.hub(),
+                                ClusterConfig::repeatable)) {
+            LessonSheet.Writer handout = sheet.writer(player, feed);
+            player.setHurrying(true);
+            try (LessonFilming filming =
+                    new LessonFilming(handout.audience(), player, feed, library, left, right)) {
+                Outcome outcome = player.play(filming);
+                if (outcome.passed()) {
+                    return Optional.of(filming.page().write(handout.page().get(), links));
+                }
+                sayWhyNot(
+                        lesson,
+                        outcome.broken().isEmpty()
+                                ? "A fact did not hold."
+                                : "The lesson stopped: " + outcome.broken());
+                outcome.wrong().stream()
+                        .filter(FactResult::reached)
+                        .map(TextLesson::wrong)
+                        .forEach(command.getErr()::println);
+            }
+        } catch (PageTooLargeException e) {
+            sayWhyNot(lesson, String.valueOf(e.getMessage()));
+        }
+        return Optional.empty();
+    }
+
+    private void sayWhyNot(Lesson lesson, String why) {
+        command.getErr().println("There is no page of " + lesson.id() + ". " + why);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.vitrine.cli;
+
+import dev.vitrine.exercise.StarterFiles;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.ui.handout.ChallengeTranscript;
+import dev.vitrine.ui.handout.HandoutPage;
+import dev.vitrine.ui.handout.LessonTranscript;
+import dev.vitrine.ui.handout.QuestionPage;
+import dev.vitrine.ui.handout.TaskPage;
+import dev.vitrine.ui.still.LessonStage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// The hand-out of a lesson, a challenge, a diagnosis or an exercise.
+///
+/// @param library in the language of the lesson
+record LessonSheet(Lesson lesson, LessonLibrary library, boolean hasAnswers) {
+    /// @param audience must hear the whole lesson
+    /// @param page then gives the hand-out
+    record Writer(Audience audience, Supplier<String> page) {}
+
+    /// @param feed has all events of the player's cluster
+    Writer writer(Player player, SnapshotFeed feed) {
+        LessonStage stage = new LessonStage(player, feed);
+        if (lesson.isChallenge()) {
+            ChallengeTranscript tested = new ChallengeTranscript(stage, player::now);
+            return new Writer(tested, () -> task().ofChallenge(tested));
+        }
+        LessonTranscript transcript = new LessonTranscript(lesson, stage);
+        return new Writer(transcript, () -> page(transcript));
+    }
+
+    private String page(LessonTranscript transcript) {
+        if (lesson.diagnosis() != null) {
+            return task().ofDiagnosis(transcript);
+        }
+        return hasAnswers
+                ? HandoutPage.of(lesson, transcript, library.glossary(), library.language())
+                : QuestionPage.of(lesson, transcript, library.language());
+    }
+
+    /// An exercise is not played, because it needs the student's program.
+    String ofExercise(Path file) {
+        return task().ofExercise(commands(file));
+    }
+
+    private TaskPage task() {
+        return new TaskPage(lesson, library.language(), hasAnswers);
+    }
+
+    /// What a student types to begin an exercise. The hand-out is read on other computers, so they
+    /// have no path of this one.
+    private List<String> commands(Path exercise) {
+        String name =
+                library.exercises().find(lesson.id()).filter(exercise::equals).isPresent()
+                        ? lesson.id()
+                        : String.valueOf(exercise.getFileName());
+        String typed = name.contains(" ") ? '"' + name + '"' : name;
+        String test = "vitrine test " + typed + " -- ";
+        try {
+            List<String> tests =
+                    StarterFiles.of(exercise).stream()
+                            .map(StarterFiles::commandFor)
+                            .filter(command -> !command.isEmpty())
+                            .map(test::concat)
+                            .toList();
+            return tests.isEmpty()
+                    ? List.of(test + "python3 program.py")
+                    : Stream.concat(
+                                    Stream.of("vitrine exercise " + typed + " --starter ."),
+                                    tests.stream())
+                            .toList();
+        } catch (IOException e) {
+            throw new CommandException(
+                    "the starter files of " + lesson.id() + " cannot be read: " + e.getMessage());
+        }
+    }
+}

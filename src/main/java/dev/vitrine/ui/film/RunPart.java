@@ -1,0 +1,52 @@
+package dev.vitrine.ui.film;
+
+import static dev.vitrine.text.Texts.say;
+
+import java.util.concurrent.TimeUnit;
+
+/// The part of a run that a web page shows.
+///
+/// @param fromMs in the engine's time, like `toMs`
+/// @param hasContents whether the page may show the keys and values of records
+public record RunPart(long fromMs, long toMs, boolean hasContents) {
+    /// A longer part is refused.
+    public static final long MINUTES_MAX = 10;
+
+    /// The time between two frames of a page. `stage.js` has the same number.
+    public static final int FRAME_MS = 40;
+
+    public boolean isTooLong() {
+        return toMs - fromMs > TimeUnit.MINUTES.toMillis(MINUTES_MAX);
+    }
+
+    /// Why a part that is too long is refused.
+    public static String advice() {
+        return say(
+                "This run is too long for one page. Choose a shorter part. A page holds at most %s"
+                        + " minutes, and less of a busy run.",
+                MINUTES_MAX);
+    }
+
+    /// The first frame shows the beginning, and the last one the end.
+    public int frames() {
+        return frameAt(toMs) + 1;
+    }
+
+    /// The first frame that shows what happened at a time.
+    public int frameAt(long ms) {
+        return (int) Math.ceilDiv(Math.max(0, ms - fromMs), FRAME_MS);
+    }
+
+    public long atMs(int frame) {
+        return Math.min(toMs, fromMs + (long) frame * FRAME_MS);
+    }
+
+    /// What the user reads before the page is written, and its readers at the bottom.
+    public String aboutContents() {
+        return say(
+                hasContents
+                        ? "The page has the keys and values of the records that the stage shows."
+                        : "The page has no keys or values of records. It has the names of topics,"
+                                + " groups and clients.");
+    }
+}

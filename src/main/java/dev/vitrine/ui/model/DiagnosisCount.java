@@ -1,0 +1,65 @@
+package dev.vitrine.ui.model;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.projection.snapshot.Metrics.Metric;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.Severity;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A number that the student of a diagnosis sees in place of the stage.
+///
+/// @param isWrong whether it is a symptom
+/// @param meaning may be empty
+public record DiagnosisCount(String name, long count, boolean isWrong, String meaning) {
+    /// What the lesson's programs count together. It shows a symptom, and names no program.
+    public static List<DiagnosisCount> ofRecords(Snapshot snapshot) {
+        long sent = 0;
+        long confirmed = 0;
+        long read = 0;
+        for (Snapshot.ClientView client : snapshot.clients()) {
+            Snapshot.Produced produced = client.produced();
+            Snapshot.Consumed consumed = client.consumed();
+            sent += produced == null ? 0 : produced.sent();
+            confirmed += produced == null ? 0 : produced.acknowledged();
+            read += consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
+        }
+        if (sent == 0 && read == 0) {
+            return List.of();
+        }
+        List<DiagnosisCount> counts = new ArrayList<>();
+        counts.add(new DiagnosisCount(say("Records sent"), sent, false, ""));
+        counts.add(new DiagnosisCount(say("Confirmed by Kafka"), confirmed, confirmed < sent, ""));
+        counts.add(new DiagnosisCount(say("Read by consumers"), read, false, ""));
+        if (read < confirmed) {
+            counts.add(
+                    new DiagnosisCount(
+                            say("Confirmed, but still not read"), confirmed - read, true, ""));
+        }
+        return counts;
+    }
+
+    /// The metrics that count something. Rates say little about a cluster at rest.
+    public static List<DiagnosisCount> ofMetrics(Snapshot snapshot) {
+        return snapshot.diagnostics().metrics().now().stream()
+                .filter(each -> each.unit().isEmpty() && each.value() >= 0)
+                .map(DiagnosisCount::of)
+                .toList();
+    }
+
+    private static DiagnosisCount of(Metric metric) {
+        boolean isWrong =
+                metric.severity() == Severity.BAD || metric.severity() == Severity.WARNING;
+        // A cluster at rest has no lag.
+        boolean lags = metric.mbean().endsWith("records-lag-max") && metric.value() > 0;
+        return new DiagnosisCount(
+                metric.name(), Math.round(metric.value()), isWrong || lags, say(metric.says()));
+    }
+
+    /// The number, with a sign if it is a symptom.
+    public String text() {
+        return (isWrong ? "! " : "") + count;
+    }
+}

@@ -1,0 +1,184 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.Guidance;
+import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.challenge.ChallengeSettings;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.player.Audience;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.RightSide;
+import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.run.action.CommandRunner;
+import dev.vitrine.tools.CommandOutput;
+import dev.vitrine.tools.Tool;
+import dev.vitrine.tools.ToolCommand;
+import dev.vitrine.ui.course.StepReplay;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.ui.web.LessonPage;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/// Fills a [LessonPage] with the moments of a [StillLesson] and the movements between them.
+public class LessonFilming extends StillLesson {
+    private static final LessonScreenshots.Format LAPTOP =
+            new LessonScreenshots.Format(1_366, 768, Theme.LIGHT);
+
+    /// Cards need these frames to move to a new layout.
+    private static final int LAYOUT_FRAMES = 12;
+
+    /// How long a console consumer waits for more records.
+    private static final int READ_MS = 5_000;
+
+    private final Player player;
+    private final LessonRecording left;
+    private final LessonRecording right;
+    private final LessonPage page;
+    private final LessonFrames frames;
+
+    /// The outputs of a diagnosis's commands, by the texts of their buttons.
+    private final Map<String, List<CommandOutput>> outputs = new LinkedHashMap<>();
+
+    /// The last moment; null before the first.
+    private RunSpan.@Nullable Mark last;
+
+    private String step = "";
+
+    /// Whether the cluster has acted since the last moment.
+    private boolean hasActed;
+
+    /// @param next gets all calls, too
+    /// @param feed has all events of the player's cluster
+    /// @param left has the hub of that cluster, and `right` that of a second one
+    public LessonFilming(
+            Audience next,
+            Player player,
+            SnapshotFeed feed,
+            LessonLibrary library,
+            LessonRecording left,
+            LessonRecording right) {
+        super(next, player, feed, library, LAPTOP);
+        this.player = player;
+        this.left = left;
+        this.right = right;
+        this.page = new LessonPage(player.lesson(), window().model());
+        this.frames = new LessonFrames(window().layout(), player);
+        left.follow(player.run());
+        RightSide side = player.right();
+        if (side != null) {
+            right.follow(side.run());
+        }
+    }
+
+    /// Complete when the lesson has ended.
+    public LessonPage page() {
+        return page;
+    }
+
+    @Override
+    public Map<String, String> awaitChanges(Challenge challenge, ChallengeSettings settings)
+            throws InterruptedException {
+        Map<String, String> values = settings.values(player.now());
+        HeadlessDrawing.run(() -> window().model().challenge().valuesProperty().set(values));
+        look(Guidance.NONE);
+        take("start");
+        return super.awaitChanges(challenge, settings);
+    }
+
+    @Override
+    public void onStep(String number, Step begun) {
+        step = number;
+        super.onStep(number, begun);
+    }
+
+    @Override
+    public OptionalLong awaitAnswer(Question question) throws InterruptedException {
+        Diagnosis diagnosis = player.lesson().diagnosis();
+        if (diagnosis != null && isHidden()) {
+            CommandRunner commands = player.run().executor().commands();
+            for (Diagnosis.Command each : diagnosis.commands()) {
+                player.execute(
+                        new Action.Command(endingByItself(each.run()), List.of(), true), true);
+                outputs.put(
+                        each.button(),
+                        commands.takeOutputs().stream().map(CommandOutput::repeatable).toList());
+            }
+        }
+        return super.awaitAnswer(question);
+    }
+
+    @Override
+    public void onStepDone(String number, Step done, Snapshot snapshot) {
+        hasActed = !done.actions().isEmpty() || !done.waits().isEmpty();
+        page.addVariation(done.variation());
+        super.onStepDone(number, done, snapshot);
+        hasActed = false;
+    }
+
+    /// In the window, the student stops a consumer that waits for more records.
+    private static ToolCommand endingByItself(ToolCommand command) {
+        if (command.tool() != Tool.CONSOLE_CONSUMER || command.value("--timeout-ms").isPresent()) {
+            return command;
+        }
+        List<String> arguments = new ArrayList<>(command.arguments());
+        arguments.addAll(List.of("--timeout-ms", Integer.toString(READ_MS)));
+        return new ToolCommand(command.tool(), arguments);
+    }
+
+    private boolean isHidden() {
+        return HeadlessDrawing.of(window().model().diagnosis()::isHidden);
+    }
+
+    @Override
+    void show(Snapshot snapshot, Snapshot onRight) {
+        RunSpan.Mark before = last;
+        long nowMs = player.run().cluster().clock().nowMs();
+        RunSpan.Mark now = new RunSpan.Mark(nowMs, left.catchUp(), List.of(), right.catchUp());
+        last = now;
+        if (isHidden()) {
+            page.setDesk(snapshot, outputs);
+            return;
+        }
+        HeadlessDrawing.run(window()::hidePorts);
+        if (before != null && hasActed) {
+            film(new RunSpan(before, now));
+        }
+        HeadlessDrawing.run(() -> frames.show(snapshot, onRight));
+        if (!hasActed) {
+            HeadlessDrawing.run(window().layout()::forgetCause);
+        }
+        for (int i = 0; before != null && i < LAYOUT_FRAMES; i++) {
+            page.addFrame(HeadlessDrawing.of(frames::next));
+        }
+    }
+
+    private void film(RunSpan span) {
+        StepReplay.Moments moments =
+                new StepReplay.Moments(
+                        span.read(left.recording()),
+                        player.right() == null
+                                ? List.of()
+                                : span.onRight().read(right.recording()));
+        StepReplay replay = HeadlessDrawing.of(() -> frames.replay(span, moments));
+        while (HeadlessDrawing.of(() -> frames.advance(replay))) {
+            page.addFrame(HeadlessDrawing.of(frames::next));
+        }
+    }
+
+    @Override
+    void lookAt(String name, StillWindow shownIn) {
+        HeadlessDrawing.run(() -> page.addMoment(name, step, hasActed, frames::still));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.player.Player;
+import dev.vitrine.player.RightSide;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.run.LiveRun;
+import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.run.RunData;
+import dev.vitrine.ui.course.LessonLayout;
+// thread.
+import dev.vitrine.ui.course.StepReplay;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.film.RunPart;
+import dev.vitrine.ui.run.RunSpan;
+import dev.vitrine.ui.run.StillRecords;
+import dev.vitrine.ui.sides.SidesLayout;
+import dev.vitrine.ui.stage.RecordContents;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Function;
+
+/// Draws the stage of a lesson's window frame by frame, with its own time and size. On the JavaFX
+final class LessonFrames {
+    /// The stage of a laptop, in the pixels of the drawing.
+    static final double WIDTH = 1_136;
+
+    static final double HEIGHT = 440;
+
+    private final LessonLayout layout;
+    private final Side left;
+    private final @Nullable Side right;
+    private long frameMs;
+
+    /// The records of one cluster: those of the present, and those of the replayed moment.
+    private static final class Side {
+        final LiveRun run;
+        final RecordContents present;
+        RunData replayed;
+
+        /// The clients of the last still picture.
+        List<ClientView> clients = List.of();
+
+        Side(LiveRun run) {
+            this.run = run;
+            this.present = StillRecords.of(run::latest);
+            this.replayed = run.latest();
+        }
+
+        RecordContents past() {
+            return StillRecords.of(() -> replayed);
+        }
+
+        Snapshot show(RecordedMoment moment) {
+            replayed = moment;
+            return StillSnapshots.withClients(moment.snapshot(), clients);
+        }
+    }
+
+    LessonFrames(LessonLayout layout, Player player) {
+        RightSide side = player.right();
+        this.layout = layout;
+        this.left = new Side(player.run());
+        this.right = side == null ? null : new Side(side.run());
+    }
+
+    /// Shows the present state.
+    void show(Snapshot snapshot, Snapshot onRight) {
+        layout.flow().reset();
+        readFrom(side -> side.present);
+        left.clients = snapshot.clients().stream().filter(ClientView::inApp).toList();
+        if (right != null) {
+            right.clients = onRight.clients().stream().filter(ClientView::inApp).toList();
+        }
+        layout.showRight(onRight);
+        layout.show(snapshot, StillSnapshots.laterMs(snapshot));
+    }
+
+    /// Begins the replay of a step, as *Show that again* does.
+    StepReplay replay(RunSpan span, StepReplay.Moments moments) {
+        readFrom(Side::past);
+        StepReplay.Screen screen =
+                (onLeft, onRight, _, nowMs) -> {
+                    if (right != null && onRight != null) {
+                        layout.showRight(right.show(onRight));
+                    }
+                    layout.show(left.show(onLeft), nowMs);
+                };
+        StepReplay replay = new StepReplay(span, moments, screen, layout.flow());
+        replay.measure(1);
+        replay.goTo(0, frameMs);
+        return replay;
+    }
+
+    private void readFrom(Function<Side, RecordContents> contents) {
+        layout.setRecords(contents.apply(left), left.run.workload().history()::newest);
+        if (right != null) {
+            layout.setRightRecords(contents.apply(right));
+        }
+    }
+
+    /// Moves a replay to the next frame.
+    ///
+    /// @return whether it goes on after that frame
+    boolean advance(StepReplay replay) {
+        return replay.advance(frameMs + RunPart.FRAME_MS) < 1;
+    }
+
+    /// The next frame.
+    Drawing next() {
+        frameMs += RunPart.FRAME_MS;
+        return draw(DrawingView.TRAVEL_MS);
+    }
+
+    /// The stage with everything at rest.
+    Drawing still() {
+        return draw(0);
+    }
+
+    private Drawing draw(double travelMs) {
+        layout.frame(frameMs);
+        layout.stage().setTravelMs(travelMs);
+        return StillRecords.settled(() ->
+                right == null
+                        ? layout.stage().drawingAt(WIDTH, HEIGHT)
+                        : layout.stage().drawingAt(SidesLayout.WIDTH, SidesLayout.HEIGHT));
+    }
+}

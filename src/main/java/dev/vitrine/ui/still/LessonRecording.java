@@ -1,0 +1,49 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.live.EventHub;
+import dev.vitrine.live.Subscription;
+import dev.vitrine.recording.Recording;
+import dev.vitrine.run.LiveRun;
+
+/// Records one cluster of a lesson, so that its steps can be replayed. Create it before the cluster
+/// starts.
+public final class LessonRecording implements AutoCloseable {
+    /// Events of one step. Beyond this, requests are dropped.
+    private static final int EVENTS_MAX = 500_000;
+
+    private final EventHub hub = new EventHub();
+    private final Subscription events = hub.open(EVENTS_MAX);
+    private final Recording recording = new Recording();
+    private long dropped;
+
+    /// For the cluster.
+    public EventHub hub() {
+        return hub;
+    }
+
+    /// Call it before a client starts.
+    void follow(LiveRun run) {
+        run.cluster().captureBytes(recording::add);
+        run.workload().journal(recording::add);
+    }
+
+    /// Adds the events up to now.
+    ///
+    /// @return the number of all events
+    long catchUp() {
+        recording.inOrder(events.dropped() == dropped);
+        dropped = events.dropped();
+        events.drain(recording::add);
+        return recording.size();
+    }
+
+    Recording recording() {
+        return recording;
+    }
+
+    @Override
+    public void close() {
+        events.close();
+        recording.close();
+    }
+}

@@ -1,0 +1,56 @@
+package dev.vitrine.ui.web;
+
+import org.jspecify.annotations.Nullable;
+// has only watched a solution
+
+import java.util.List;
+import java.util.Map;
+
+/// What the script of a lesson's page reads. `types.d.ts` has the same types.
+///
+/// @param caseNumber as in the file with a student's answers
+/// @param counts whether the lesson is finished at its last moment. A challenge is not: the student
+record LessonData(
+        String id,
+        int caseNumber,
+        boolean counts,
+        List<Moment> moments,
+        Map<String, Asked> questions) {
+    /// A place at which the lesson waits for the student.
+    ///
+    /// @param name as that of a screenshot: `2.3-ask`
+    /// @param step such as `2.3`
+    /// @param button the text of the main button
+    /// @param shots the movement that leads here
+    /// @param isResult whether the movement shows what the step did. Otherwise only the layout
+    ///   changes
+    /// @param views by the student's answer; the empty key stands for all other answers
+    record Moment(
+            String name,
+            String step,
+            String chapter,
+            String button,
+            boolean asks,
+            List<Shot> shots,
+            boolean isResult,
+            Map<String, View> views) {}
+
+    /// @param news the line on what just happened
+    record Shot(int frame, String news) {}
+
+    /// @param frame null while a diagnosis hides the stage
+    /// @param text HTML, like `spots`
+    record View(
+            @Nullable Integer frame,
+            String news,
+            String text,
+            String spots,
+            List<String> inWords) {}
+
+    /// @param choices empty if the answer is a number
+    /// @param because the right answer as text
+    record Asked(String text, List<Choice> choices, String right, String because) {}
+
+    /// @param number as in the file with a student's answers
+    record Choice(String value, String text, long number) {}
+}

@@ -1,0 +1,240 @@
+package dev.vitrine.ui.web;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Diagnosis;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.Glossary;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.tools.CommandOutput;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.handout.Html;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.web.LessonData.Asked;
+import dev.vitrine.ui.web.LessonData.Choice;
+import dev.vitrine.ui.web.LessonData.Moment;
+import dev.vitrine.ui.web.LessonData.Shot;
+import dev.vitrine.ui.web.LessonData.View;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Collects the moments of a lesson from the model of its window, and writes them as a page. One
+/// thread at a time may call.
+public final class LessonPage {
+    /// A movement goes on after this many equal frames. Nobody wants to watch a wait in which
+    /// nothing changes.
+    private static final int EQUAL_FRAMES_MAX = 15;
+
+    /// An answer that is wrong, and has no place on the stage.
+    private static final long OTHER_ANSWER = Long.MIN_VALUE;
+
+    private final Lesson lesson;
+    private final LessonModel model;
+    private final PageFrames frames =
+            new PageFrames(
+                    say("This lesson is too long for one page. Split it into several lessons."));
+    private final List<Moment> moments = new ArrayList<>();
+    private final Map<String, Asked> questions = new LinkedHashMap<>();
+    private final Set<String> variations = new LinkedHashSet<>();
+    private final List<Shot> shots = new ArrayList<>();
+    private int equalFrames;
+    private String desk = "";
+
+    public LessonPage(Lesson lesson, LessonModel model) {
+        this.lesson = lesson;
+        this.model = model;
+    }
+
+    /// A frame of the movement that leads to the next moment.
+    public void addFrame(Drawing drawing) {
+        Shot shot = new Shot(frames.add(drawing), model.causeProperty().get());
+        equalFrames = !shots.isEmpty() && shots.getLast().equals(shot) ? equalFrames + 1 : 0;
+        if (equalFrames < EQUAL_FRAMES_MAX) {
+            shots.add(shot);
+        }
+    }
+
+    /// What a diagnosis shows in place of the stage from now on.
+    ///
+    /// @param outputs of its commands, by the texts of their buttons
+    public void setDesk(Snapshot snapshot, Map<String, List<CommandOutput>> outputs) {
+        desk = StepText.desk(snapshot, outputs);
+    }
+
+    /// What the last page proposes to try; may be empty.
+    public void addVariation(String text) {
+        if (!text.isEmpty()) {
+            variations.add(text);
+        }
+    }
+
+    /// Adds what the model shows now, once for each answer that a student can give. On the JavaFX
+    /// thread.
+    ///
+    /// @param isResult whether the frames since the last moment show what the step did
+    /// @param stage draws what the model shows
+    public void addMoment(String name, String step, boolean isResult, Supplier<Drawing> stage) {
+        ShownQuestion asked = model.questionProperty().get();
+        boolean asks =
+                asked != null && asked.waits() && model.promptProperty().get() == Prompt.NONE;
+        Map<String, View> views = new LinkedHashMap<>();
+        if (asked != null) {
+            for (long answer : answers(asked)) {
+                model.selectedProperty().set(asks ? answer : null);
+                model.questionProperty().set(asks ? asked : asked.answer(answer));
+                views.put(Long.toString(answer), view(stage));
+            }
+            model.selectedProperty().set(null);
+            model.questionProperty().set(asks ? asked : asked.answer(OTHER_ANSWER));
+            keep(step, asked);
+        }
+        views.put("", view(stage));
+        model.questionProperty().set(asked);
+        int chapter = model.chapterProperty().get();
+        boolean moves = shots.stream().distinct().count() > 1;
+        moments.add(
+                new Moment(
+                        name,
+                        step,
+                        chapter == 0 ? "" : lesson.chapters().get(chapter - 1).title(),
+                        button(),
+                        asks,
+                        moves ? List.copyOf(shots) : List.of(),
+                        isResult && moves,
+                        views));
+        shots.clear();
+    }
+
+    /// The answers that change what the student sees.
+    private static Set<Long> answers(ShownQuestion asked) {
+        Set<Long> answers = new LinkedHashSet<>(asked.spots().keySet());
+        asked.choices().stream()
+                .filter(each -> each.output() != null)
+                .forEach(each -> answers.add(each.value()));
+        if (asked.right() != null) {
+            answers.add(asked.right());
+        }
+        return answers;
+    }
+
+    private void keep(String step, ShownQuestion asked) {
+        // Choices count from 0 here and from 1 in the file. Brokers have their ids in both.
+        long shift = !asked.choices().isEmpty() && asked.choices().getFirst().value() == 0 ? 1 : 0;
+        List<Choice> choices =
+                asked.choices().stream()
+                        .map(each ->
+                                new Choice("" + each.value(), each.text(), each.value() + shift))
+                        .toList();
+        questions.put(
+                step,
+                new Asked(
+                        asked.text(),
+                        choices,
+                        Objects.toString(asked.right(), ""),
+                        asked.because()));
+    }
+
+    private View view(Supplier<Drawing> stage) {
+        if (model.diagnosis().isHidden()) {
+            return new View(null, "", desk + StepText.of(model, lesson, List.of()), "", List.of());
+        }
+        Drawing drawing = stage.get();
+        List<NamedElements> named =
+                model.shownReferences().stream()
+                        .map(each -> NamedElements.of(each, drawing.elements()))
+                        .toList();
+        return new View(
+                frames.add(drawing),
+                model.causeProperty().get(),
+                StepText.of(model, lesson, named),
+                StageSpots.of(drawing, named, model.questionProperty().get()),
+                PageFrames.inWords(drawing));
+    }
+
+    private String button() {
+        if (lesson.isChallenge()) {
+            return say(moments.isEmpty() ? "Show a solution" : "Continue");
+        }
+        return switch (model.promptProperty().get()) {
+            case NONE, SHOW, REPAIR -> say("Show me");
+            case TURN -> say("Do it for me");
+            case CONTINUE -> say("Continue");
+        };
+    }
+
+    /// The whole file.
+    ///
+    /// @param handout the same run as a page without scripts
+    public String write(String handout, CourseLinks course) {
+        Html html = new Html();
+        PageParts.header(html, lesson.title(), course.page());
+        frames.writeTo(html);
+        html.open("div", "id", "strip")
+                .empty("div", "id", "text", "tabindex", "-1")
+                .empty("div", "id", "choices", "role", "group", "aria-label", say("Answers"))
+                .open("label", "id", "typing")
+                .words(say("A number"))
+                .open("input", "id", "number", "type", "number")
+                .close("label");
+        ending(html, course);
+        html.empty("p", "id", "meaning", "role", "status")
+                .close("div")
+                .open("div", "id", "controls")
+                .text("button", "‹ " + say("Back"), "id", "back")
+                .text("button", say("Show that again"), "id", "again")
+                .open("input", "id", "time", "type", "range", "aria-label", say("The shown moment"))
+                .empty(
+                        "button",
+                        "id",
+                        "main",
+                        "data-skip",
+                        say("Show the result"),
+                        "data-restart",
+                        say("Start again"))
+                .close("div");
+        PageParts.footer(html, "");
+        Diagnosis diagnosis = lesson.diagnosis();
+        int caseNumber = diagnosis == null ? AnswerSheet.Entry.NO_CASE : diagnosis.number();
+        PackedJson data = new PackedJson();
+        data.add(
+                new LessonData(lesson.id(), caseNumber, !lesson.isChallenge(), moments, questions));
+        data.writeTo(html, "lesson");
+        return WebPage.of(handout, html, frames.colors());
+    }
+
+    private void ending(Html html, CourseLinks course) {
+        Glossary glossary = model.glossaryProperty().get();
+        String score = say("Right answers: %s of %s.", "{0}", questions.size());
+        String said = say("You said: %s", "{0}");
+        String right = say("The right answer: %s", "{0}");
+        html.open("div", "id", "ending", "tabindex", "-1")
+                .text("p", say("That was “%s”.", lesson.title()), "class", "sentence")
+                .text("p", score, "id", "score", "class", "task")
+                .empty("ul", "id", "missed", "data-said", said, "data-right", right);
+        if (!lesson.explains().isEmpty()) {
+            String words =
+                    lesson.explains().stream()
+                            .map(glossary::name)
+                            .collect(Collectors.joining(", "));
+            new MarkedText(html, glossary, List.of())
+                    .paragraph(say("New words: %s.", words), "quiet");
+        }
+        html.text("h2", variations.isEmpty() ? "" : say("Try this"));
+        variations.forEach(each -> html.text("p", say("In Vitrine: %s", each)));
+        PageParts.saving(html, course.id());
+        String next = course.nextPage().isEmpty() ? "" : say("Next: %s", course.nextTitle());
+        html.text("a", next, "href", course.nextPage(), "id", "next").close("div");
+    }
+}

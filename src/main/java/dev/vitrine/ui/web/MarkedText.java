@@ -1,0 +1,75 @@
+package dev.vitrine.ui.web;
+
+import dev.vitrine.lesson.GlossaryTerm;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.file.Glossary;
+import dev.vitrine.lesson.file.Glossary.Mention;
+import dev.vitrine.ui.handout.Html;
+import dev.vitrine.ui.stage.NamedElements;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Writes the texts of one moment, with their phrases that refer to the stage and their glossary
+/// terms.
+final class MarkedText {
+    private final Html html;
+    private final Glossary glossary;
+    private final List<NamedElements> named;
+
+    /// A term is a link only where it comes first.
+    private final Set<GlossaryTerm> linked = new HashSet<>();
+
+    /// @param named their places in this list tie phrases to rings on the stage
+    MarkedText(Html html, Glossary glossary, List<NamedElements> named) {
+        this.html = html;
+        this.glossary = glossary;
+        this.named = named;
+    }
+
+    /// Writes nothing for an empty text.
+    void paragraph(String text, String style) {
+        if (text.isEmpty()) {
+            return;
+        }
+        List<Mention> terms =
+                glossary.mentions(text).stream()
+                        .filter(each -> !linked.contains(each.term()))
+                        .toList();
+        terms.forEach(each -> linked.add(each.term()));
+        html.open("p", "class", style);
+        int at = 0;
+        for (int i = 0; i < named.size(); i++) {
+            Reference reference = named.get(i).reference();
+            int from = reference.before().length();
+            if (reference.text().equals(text) && from >= at) {
+                part(text, at, from, terms);
+                at = from + reference.phrase().length();
+                String color = "color:" + PageColors.of(named.get(i).ink());
+                html.open("mark", "data-phrase", "" + i, "tabindex", "0", "style", color);
+                part(text, from, at, terms);
+                html.closeInline("mark");
+            }
+        }
+        part(text, at, text.length(), terms);
+        html.close("p");
+    }
+
+    private void part(String text, int from, int to, List<Mention> terms) {
+        int at = from;
+        for (Mention each : terms) {
+            int begin = Math.max(from, each.from());
+            int end = Math.min(to, each.to());
+            if (begin < end) {
+                String meaning = glossary.name(each.term()) + ": " + glossary.meaning(each.term());
+                html.words(text.substring(at, begin))
+                        .open("button", "class", "term", "data-term", meaning)
+                        .words(text.substring(begin, end))
+                        .closeInline("button");
+                at = end;
+            }
+        }
+        html.words(text.substring(at, to));
+    }
+}

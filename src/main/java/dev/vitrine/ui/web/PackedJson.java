@@ -1,0 +1,63 @@
+package dev.vitrine.ui.web;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import dev.vitrine.ui.handout.Html;
+
+import java.io.BufferedOutputStream;
+// user can end the
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.zip.GZIPOutputStream;
+
+/// Values for the script of a page: a line of JSON for each, in gzip and Base64. So no text of a
+/// element that holds them.
+final class PackedJson {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    private final OutputStream out;
+    private int count;
+    private long bytes;
+
+    PackedJson() {
+        try {
+            out = new BufferedOutputStream(new GZIPOutputStream(packed));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// @return the index of the value
+    int add(Object value) {
+        try {
+            byte[] line = JSON.writeValueAsBytes(value);
+            out.write(line);
+            out.write('\n');
+            bytes += line.length;
+            return count++;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The size before compression.
+    long bytes() {
+        return bytes;
+    }
+
+    /// Nothing can be added afterwards.
+    void writeTo(Html html, String id) {
+        try {
+            out.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        html.open("script", "type", "application/gzip", "id", id)
+                .insert(Base64.getEncoder().encodeToString(packed.toByteArray()))
+                .close("script");
+    }
+}

@@ -1,0 +1,26 @@
+package dev.vitrine.ui.web;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Writes the file of a page.
+public final class PageFile {
+    private PageFile() {}
+
+    /// The title of a run's page: the name of a file without its ending.
+    public static String titleOf(Path file) {
+        return String.valueOf(file.getFileName()).replaceFirst("(?<=.)\\.[^.]*$", "");
+    }
+
+    /// Creates missing folders. Half of a surrogate pair, which a shortened text may end with,
+    /// becomes a question mark.
+    public static void write(String page, Path to) throws IOException {
+        Path folder = to.toAbsolutePath().getParent();
+        if (folder != null) {
+            Files.createDirectories(folder);
+        }
+        Files.write(to, page.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.vitrine.ui.web;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.ui.handout.Html;
+
+/// The parts that the pages of lessons, runs and courses share. The script finds them by their ids.
+final class PageParts {
+    /// Characters of a student's name.
+    private static final int NAME_CHARS_MAX = 100;
+
+    private PageParts() {}
+
+    /// @param coursePage the address of the course's page; empty for none
+    static void header(Html html, String title, String coursePage) {
+        html.open("div", "id", "top")
+                .text("a", coursePage.isEmpty() ? "" : "‹ " + say("Lessons"), "href", coursePage)
+                .text("h1", title)
+                .empty("span", "id", "place")
+                .text("button", say("Dark"), "id", "dark")
+                .close("div");
+    }
+
+    /// @param note may be empty
+    static void footer(Html html, String note) {
+        html.open("div", "id", "bottom")
+                .open("details")
+                .text("summary", say("The picture in words"))
+                .empty("ul", "id", "in-words")
+                .close("details")
+                .text(
+                        "p",
+                        say(
+                                "This page replays one real run of Vitrine. To try your own ideas,"
+                                        + " you need the application."))
+                .text("p", note)
+                .close("div");
+    }
+
+    /// Saves the student's work as the file for the teacher.
+    ///
+    /// @param course the id of a teacher's own course; empty for Vitrine's
+    static void saving(Html html, String course) {
+        String kept =
+                say("The file has your first answer to each question. Answers in it: %s", "{0}");
+        html.open("div", "id", "saving", "data-course", course)
+                .open("label")
+                .words(say("Your name"))
+                .open("input", "id", "student", "required", "", "maxlength", "" + NAME_CHARS_MAX)
+                .close("label")
+                .text("button", say("Save my answers…"), "id", "save")
+                .open("details")
+                .text("summary", say("Another student?"))
+                .text("button", say("Delete all and start again"), "id", "forget")
+                .close("details")
+                .text("p", kept, "id", "kept", "class", "quiet")
+                .close("div");
+    }
+}

@@ -1,0 +1,10 @@
+package dev.vitrine.ui.web;
+
+/// A page would be too large for a browser. The message tells the user what to do.
+public final class PageTooLargeException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    PageTooLargeException(String advice) {
+        super(advice);
+    }
+}

@@ -1,0 +1,155 @@
+package dev.vitrine.ui.web;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Challenge;
+import dev.vitrine.lesson.ChangeableSetting;
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.player.Turn;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.tools.CommandOutput;
+import dev.vitrine.ui.console.OutputPiece;
+import dev.vitrine.ui.console.ValueMarks;
+import dev.vitrine.ui.handout.Html;
+import dev.vitrine.ui.model.ChallengeModel;
+import dev.vitrine.ui.model.DiagnosisCount;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.SettingText;
+import dev.vitrine.ui.model.ShownQuestion;
+import dev.vitrine.ui.stage.NamedElements;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// What the student reads below the stage at one moment, as HTML.
+final class StepText {
+    private final Html html = new Html();
+    private final LessonModel model;
+    private final MarkedText text;
+
+    private StepText(LessonModel model, List<NamedElements> named) {
+        this.model = model;
+        this.text = new MarkedText(html, model.glossaryProperty().get(), named);
+    }
+
+    static String of(LessonModel model, Lesson lesson, List<NamedElements> named) {
+        StepText step = new StepText(model, named);
+        Challenge challenge = lesson.challenge();
+        if (challenge == null) {
+            step.step();
+        } else {
+            step.challenge(lesson, challenge);
+        }
+        return step.html.toString();
+    }
+
+    private void step() {
+        ShownQuestion asked = model.questionProperty().get();
+        Turn turn = model.turnProperty().get();
+        String explanation = model.explanationProperty().get();
+        if (asked != null && asked.right() != null) {
+            html.text(
+                    "p",
+                    asked.verdict(),
+                    "id",
+                    "verdict",
+                    "class",
+                    asked.isRight() ? "good" : "bad");
+            text.paragraph(explanation, "sentence");
+        } else {
+            text.paragraph(
+                    explanation.isEmpty() ? model.narrationProperty().get() : explanation,
+                    "sentence");
+        }
+        output(html, model.references().outputsProperty().get(), ValueMarks.of(model));
+        if (turn != null) {
+            text.paragraph(turn.text(), "task");
+        } else if (asked != null && asked.waits()) {
+            text.paragraph(asked.text(), "task");
+        }
+    }
+
+    private void challenge(Lesson lesson, Challenge challenge) {
+        ChallengeModel shown = model.challenge();
+        boolean isStart = shown.stateProperty().get() == ChallengeModel.State.STARTING;
+        String news = shown.hasVerdict() ? challenge.success() : shown.eventProperty().get();
+        text.paragraph(news.isEmpty() ? lesson.summary() : news, "sentence");
+        html.open("div", "class", "columns").open("div").text("h2", say("The test"));
+        html.text("p", isStart ? lesson.chapters().getFirst().title() : "");
+        for (ChallengeModel.Result each : shown.results()) {
+            html.text(
+                    "p", (each.verdict() == LessonModel.Verdict.HOLDS ? "✓ " : "○ ") + each.text());
+        }
+        html.close("div")
+                .open("div")
+                .text("h2", say(isStart ? "What do you change, and why?" : "The solution"));
+        for (ChangeableSetting each : challenge.mayChange()) {
+            if (isStart || challenge.solution().containsKey(each.key())) {
+                setting(each, isStart);
+            }
+        }
+        html.close("div").close("div");
+        for (int i = 0; isStart && i < challenge.hints().size(); i++) {
+            html.open("details")
+                    .text("summary", say("Hint %d of %d", i + 1, challenge.hints().size()))
+                    .text("p", challenge.hints().get(i))
+                    .close("details");
+        }
+    }
+
+    private void setting(ChangeableSetting setting, boolean withOthers) {
+        String now = model.challenge().valuesProperty().get().getOrDefault(setting.key(), "");
+        String others =
+                setting.values().stream()
+                        .filter(each -> !each.equals(now))
+                        .map(each -> SettingText.value(setting, each))
+                        .collect(Collectors.joining(", "));
+        html.open("p")
+                .words(SettingText.owner(setting) + ": " + SettingText.name(setting) + " = ")
+                .text("b", SettingText.value(setting, now))
+                .text("span", withOthers ? say("(or %s)", others) : "", "class", "quiet")
+                .close("p");
+    }
+
+    /// What a diagnosis shows in place of the stage.
+    ///
+    /// @param outputs of its commands, by the texts of their buttons
+    static String desk(Snapshot snapshot, Map<String, List<CommandOutput>> outputs) {
+        Html html = new Html();
+        for (List<DiagnosisCount> row :
+                List.of(DiagnosisCount.ofRecords(snapshot), DiagnosisCount.ofMetrics(snapshot))) {
+            html.open("ul", "class", "counts");
+            for (DiagnosisCount each : row) {
+                html.open("li", "class", each.isWrong() ? "bad" : "", "title", each.meaning())
+                        .text("b", each.text())
+                        .words(each.name())
+                        .close("li");
+            }
+            html.close("ul");
+        }
+        outputs.forEach((button, output) -> {
+            html.open("details").text("summary", button);
+            output(html, output, new ValueMarks(List.of(), null, null));
+            html.close("details");
+        });
+        return html.toString();
+    }
+
+    private static void output(Html html, List<CommandOutput> outputs, ValueMarks marks) {
+        if (outputs.isEmpty()) {
+            return;
+        }
+        html.open("pre", "tabindex", "0");
+        for (OutputPiece piece : OutputPiece.of(outputs, marks)) {
+            if (piece.answer().isPresent()) {
+                String answer = Long.toString(piece.answer().getAsLong());
+                html.open("span", "data-mark", piece.mark(), "data-answer", answer);
+            } else {
+                html.open("span", "data-mark", piece.mark(), "title", piece.meaning());
+            }
+            html.words(piece.text()).closeInline("span");
+        }
+        html.close("pre");
+    }
+}

@@ -1,0 +1,97 @@
+package dev.vitrine.ui.web;
+
+import dev.vitrine.ui.handout.Html;
+
+import java.io.IOException;
+import java.io.InputStream;
+// that runs no scripts.
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Adds a player to a page without scripts. That page is what remains on paper, and in a browser
+final class WebPage {
+    /// The modules of the script. Each needs only those before it.
+    private static final List<String> SCRIPTS =
+            List.of("dom.js", "stage.js", "work.js", "lesson.js", "run.js", "main.js");
+
+    private WebPage() {}
+
+    /// @param sheet a whole document
+    /// @param player the content of the player
+    static String of(String sheet, Html player, PageColors colors) {
+        String script = script();
+        Html head = new Html();
+        head.open("meta", "http-equiv", "Content-Security-Policy", "content", policy(script));
+        // Otherwise the browser would ask the server for an icon.
+        head.open("link", "rel", "icon", "href", "data:,");
+        head.open("style").insert(fonts() + colors.styleSheet() + text("page.css")).close("style");
+        Html body = new Html();
+        body.open("div", "id", "player", "role", "main").insert(player.toString()).close("div");
+        body.open("script", "type", "module").insert(script).close("script");
+        return new StringBuilder(sheet)
+                .insert(sheet.lastIndexOf("</body>"), body)
+                .insert(sheet.indexOf("</head>"), head)
+                .toString();
+    }
+
+    /// The browser runs only the page's own script, and loads nothing.
+    private static String policy(String script) {
+        return "default-src 'none'; script-src 'sha256-"
+                + hash(script)
+                + "'; style-src 'unsafe-inline'; font-src data:; img-src data:; base-uri 'none';"
+                + " form-action 'none'";
+    }
+
+    private static String script() {
+        return SCRIPTS.stream()
+                .flatMap(name -> text(name).lines())
+                .filter(line -> !line.startsWith("import "))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String hash(String script) {
+        try {
+            byte[] hash =
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(script.getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder().encodeToString(hash);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("each Java has SHA-256", e);
+        }
+    }
+
+    private static String fonts() {
+        return font("Inter", 400, "Inter-Regular")
+                + font("Inter", 500, "Inter-Medium")
+                + font("Inter", 600, "Inter-SemiBold")
+                + font("JetBrains Mono", 400, "JetBrainsMono-Regular");
+    }
+
+    private static String font(String family, int weight, String file) {
+        return "@font-face{font-family:'%s';font-weight:%s;src:url(data:font/woff2;base64,%s)}\n"
+                .formatted(
+                        family,
+                        weight,
+                        Base64.getEncoder().encodeToString(bytes("fonts/" + file + ".woff2")));
+    }
+
+    private static String text(String name) {
+        return new String(bytes(name), StandardCharsets.UTF_8);
+    }
+
+    private static byte[] bytes(String name) {
+        try (InputStream in = WebPage.class.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new IllegalStateException("the jar lacks " + name);
+            }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+// Finds and makes the elements of the page.
+
+/** @param {string} id */
+export function byId (id) {
+  const found = document.getElementById(id)
+  if (!found) throw new Error(`The page has no element "${id}".`)
+  return found
+}
+
+/** @param {string} id */
+export function field (id) {
+  return /** @type {HTMLInputElement} */ (byId(id))
+}
+
+/** @param {string} selector */
+export function all (selector) {
+  return /** @type {HTMLElement[]} */ ([...byId('player').querySelectorAll(selector)])
+}
+
+/**
+ * @param {string} name
+ * @param {string} text
+ */
+export function element (name, text) {
+  return Object.assign(document.createElement(name), { textContent: text })
+}
+
+/**
+ * The value of the attribute data-NAME at the target of an event, or around it.
+ * @param {Event} event
+ * @param {string} name
+ */
+export function dataAt (event, name) {
+  return /** @type {Element} */ (event.target).closest(`[data-${name}]`)?.getAttribute(`data-${name}`) ?? undefined
+}
+
+/**
+ * Whether Space was pressed where it has no meaning of its own.
+ * @param {KeyboardEvent} event
+ */
+export function isFreeSpace (event) {
+  const target = /** @type {Element} */ (event.target)
+  return event.key === ' ' && !target.closest('button, summary, select, #student')
+}
+
+/**
+ * Puts a value into a translated text.
+ * @param {string | undefined} template
+ * @param {string | number} value
+ */
+export function filled (template, value) {
+  return (template ?? '').replace('{0}', () => String(value))
+}
+
+/**
+ * The lines of JSON that PackedJson has written into an element.
+ * @param {string} id
+ */
+export async function unpack (id) {
+  const bytes = Uint8Array.from(atob(byId(id).textContent), letter => letter.charCodeAt(0))
+  const text = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text()
+  return text.split('\n').slice(0, -1)
+}

@@ -1,0 +1,56 @@
+// Plays, pauses and scrubs a run.
+import { all, byId, dataAt, field, isFreeSpace } from './dom.js'
+
+/**
+ * @param {RunShot[]} shots
+ * @param {import('./stage.js').Stage} stage
+ */
+export function startRun (shots, stage) {
+  const slider = field('time')
+  const main = byId('main')
+  const marks = all('.marked button')
+  const last = shots.length - 1
+  let described = -1
+
+  /** @param {number} place */
+  function show (place) {
+    stage.paint(shots[place])
+    byId('clock').textContent = shots[place].time
+    slider.setAttribute('aria-valuetext', `${shots[place].time} ${shots[place].news}`)
+    main.textContent = (stage.isPlaying ? main.dataset.pause : main.dataset.play) ?? ''
+    const reached = marks.findLast(each => Number(each.dataset.shot) <= place)
+    marks.forEach(each => each.setAttribute('aria-current', String(each.dataset.shot === reached?.dataset.shot)))
+    let withWords = place
+    while (!shots[withWords].inWords) withWords--
+    if (withWords !== described) stage.describe(shots[withWords].inWords ?? [])
+    described = withWords
+  }
+
+  /** @param {number} place */
+  function pauseAt (place) {
+    stage.stop()
+    slider.valueAsNumber = place
+    show(slider.valueAsNumber)
+  }
+
+  slider.max = String(last)
+  slider.oninput = () => pauseAt(slider.valueAsNumber)
+  main.onclick = () => {
+    const place = slider.valueAsNumber
+    if (stage.isPlaying) pauseAt(place)
+    else stage.play(place === last ? 0 : place, show)
+  }
+  byId('speed').onchange = () => { stage.speed = Number(field('speed').value) }
+  byId('player').onclick = event => {
+    const shot = dataAt(event, 'shot')
+    if (shot === undefined) return
+    pauseAt(Number(shot))
+    scrollTo(0, 0)
+  }
+  addEventListener('keydown', event => {
+    if (!isFreeSpace(event)) return
+    event.preventDefault()
+    main.click()
+  })
+  pauseAt(0)
+}

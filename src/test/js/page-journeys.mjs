@@ -1,0 +1,215 @@
+// Uses the page of a lesson or a run as its reader does. Throws at the first defect.
+
+import assert from 'node:assert/strict'
+
+/** @typedef {import('playwright-core').Page} Page */
+/** @typedef {(moment: string) => Promise<void>} Look */
+
+const LETTER_MIN = 11
+
+/**
+ * No letter is too small, and the page is not wider than the screen. Returns the shown text.
+ * @param {Page} page
+ */
+export async function checkLayout (page) {
+  const { smallest, width, text } = await page.evaluate(() => {
+    const walker = document.createTreeWalker(document.querySelector('#player') ?? document.body, NodeFilter.SHOW_TEXT)
+    let smallest = Infinity
+    let text = ''
+    while (walker.nextNode()) {
+      const parent = walker.currentNode.parentElement
+      if (parent?.checkVisibility()) {
+        const scale = parent instanceof SVGGraphicsElement ? parent.getScreenCTM()?.a ?? 0 : 1
+        const letters = walker.currentNode.textContent ?? ''
+        if (letters.trim()) smallest = Math.min(smallest, parseFloat(getComputedStyle(parent).fontSize) * scale)
+        text += letters
+      }
+    }
+    return { smallest, width: document.documentElement.scrollWidth, text }
+  })
+  assert.ok(smallest >= LETTER_MIN, `a letter has ${smallest} pixels`)
+  assert.ok(width <= (page.viewportSize()?.width ?? 0), `the page is ${width} pixels wide`)
+  return text
+}
+
+/**
+ * A click of the mouse. It does not wait for frames, so a whole course takes minutes.
+ * @param {Page} page
+ * @param {string} selector
+ */
+async function click (page, selector) {
+  const { x, y } = await page.evaluate(selector => {
+    const target = document.querySelector(selector)
+    if (!target) throw new Error(`there is no ${selector}`)
+    target.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' })
+    const box = target.getClientRects()[0]
+    return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
+  }, selector)
+  await page.mouse.click(x, y)
+}
+
+/**
+ * Answers right and wrong in turn.
+ * @param {Page} page
+ * @param {LessonData} lesson
+ * @param {boolean} isLaptop then it moves, and the first answer is right
+ * @param {Look} look
+ * @param {string | undefined} answersFile where to save the answers
+ */
+export async function takeLesson (page, lesson, isLaptop, look, answersFile) {
+  /** @type {boolean[]} */
+  const given = []
+  const replayed = lesson.moments.filter(each => each.isResult).sort((a, b) => a.shots.length - b.shots.length)[0]
+  const withTerm = lesson.moments.find(each => each.views[''].text.includes('data-term'))
+  const withPhrase = lesson.moments.find(each => each.views[''].spots.includes('data-phrase="0"') && each.views[''].text.includes('data-phrase="0"'))
+  // The test decides when the next frame comes.
+  await page.clock.pauseAt(Date.now() + 60_000)
+  for (const moment of lesson.moments) {
+    assert.equal(await page.evaluate(() => document.getElementById('player')?.dataset.moment), moment.name)
+    if (isLaptop && moment.isResult) await passMovement(page, moment, moment === replayed)
+    else if (isLaptop) await page.clock.fastForward(500)
+    await look(moment.name)
+    const asked = lesson.questions[moment.step]
+    if (asked && moment.name === moment.step) {
+      assert.equal(await page.getAttribute('#verdict', 'class'), given.at(-1) ? 'good' : 'bad')
+    }
+    if (moment === replayed) await checkAgain(page, moment)
+    if (moment === withTerm) await checkTerm(page)
+    if (moment === withPhrase) await checkPhrase(page)
+    if (moment.asks) {
+      const isRight = (given.length % 2 === 0) === isLaptop
+      given.push(isRight)
+      await answer(page, asked, isRight, isLaptop)
+    }
+    await click(page, moment.views[''].spots.includes('data-turn') ? '[data-turn]' : '#main')
+  }
+  assert.ok(await page.isVisible('#ending'), 'the lesson has not ended')
+  assert.equal(await page.locator('#missed li').count(), given.filter(isRight => !isRight).length)
+  await look('ending')
+  if (answersFile) {
+    await page.fill('#student', 'Zoë "Z" </script> 🍕')
+    const [download] = await Promise.all([page.waitForEvent('download'), click(page, '#save')])
+    await download.saveAs(answersFile)
+  }
+  await click(page, '#back')
+  assert.ok(await page.isVisible('#text'), 'Back does not show the last step')
+}
+
+/**
+ * @param {Page} page
+ * @param {Moment} moment
+ * @param {boolean} watches otherwise the student skips it
+ */
+async function passMovement (page, moment, watches) {
+  assert.equal(await page.isVisible('#again'), false, 'the result comes before the movement')
+  if (watches) await letPlay(page, moment)
+  else await click(page, '#main')
+}
+
+/**
+ * Returns how many different pictures were seen.
+ * @param {Page} page
+ * @param {Moment} moment
+ */
+async function letPlay (page, moment) {
+  const seen = new Set()
+  for (let ms = 0; ms <= moment.shots.length * 40; ms += 500) {
+    seen.add(await page.innerHTML('#pictures'))
+    await page.clock.fastForward(500)
+  }
+  return seen.add(await page.innerHTML('#pictures')).size
+}
+
+/**
+ * @param {Page} page
+ * @param {Moment} moment
+ */
+async function checkAgain (page, moment) {
+  const result = await page.innerHTML('#drawn')
+  await click(page, '#again')
+  assert.ok(await letPlay(page, moment) > 1, 'Show that again shows nothing')
+  assert.ok(await page.innerHTML('#drawn') === result, 'Show that again ends with another picture')
+}
+
+/** @param {Page} page */
+async function checkTerm (page) {
+  await click(page, '#text .term')
+  assert.match(await page.innerText('#meaning'), /.+: .+/)
+  await page.keyboard.press('Escape')
+  assert.equal(await page.innerText('#meaning'), '')
+}
+
+/** @param {Page} page */
+async function checkPhrase (page) {
+  await click(page, '#text [data-phrase="0"]')
+  assert.ok(await page.locator('#spots .lit').count() > 0, 'a phrase lights nothing')
+  await page.keyboard.press('Escape')
+}
+
+/**
+ * @param {Page} page
+ * @param {Asked} asked
+ * @param {boolean} isRight
+ * @param {boolean} prefersPlace whether to click on the stage or in an output, where that is possible
+ */
+async function answer (page, asked, isRight, prefersPlace) {
+  assert.ok(await page.isDisabled('#main'), 'a question can be skipped')
+  const wrong = asked.choices.find(each => each.value !== asked.right)?.value ?? String(Number(asked.right) + 1)
+  const value = isRight ? asked.right : wrong
+  const place = `:is(#spots, #text) [data-answer="${value}"]`
+  if (prefersPlace && await page.locator(place).count() > 0) await click(page, place)
+  else if (asked.choices.length > 0) await click(page, `#choices [data-answer="${value}"]`)
+  else await page.fill('#number', value)
+}
+
+/**
+ * In a frame that may only run scripts, and so has no storage.
+ * @param {Page} page
+ * @param {string} html
+ * @param {LessonData} lesson
+ */
+export async function takeLessonByKeys (page, html, lesson) {
+  await page.setContent('<iframe sandbox="allow-scripts" width="900" height="700"></iframe>')
+  await page.locator('iframe').evaluate((frame, html) => frame.setAttribute('srcdoc', html), html)
+  const frame = page.frameLocator('iframe')
+  await frame.locator('#top h1').click()
+  await frame.locator('#text').focus()
+  for (const moment of lesson.moments) {
+    await frame.locator(`[data-moment="${moment.name}"] #text:focus`).waitFor()
+    assert.doesNotMatch(await frame.locator('#player').ariaSnapshot(), /- (button|slider|spinbutton|link)(:|$| \[)/m, 'a control has no name')
+    if (moment.asks) await page.keyboard.press('1')
+    await page.keyboard.press('Space')
+  }
+  await frame.locator('#ending:focus').waitFor()
+}
+
+/**
+ * @param {Page} page
+ * @param {Look} look
+ */
+export async function takeRun (page, look) {
+  const place = async () => Number(await page.inputValue('#time'))
+  const last = Number(await page.getAttribute('#time', 'max'))
+  await page.clock.pauseAt(Date.now() + 60_000)
+  await look('start')
+  await click(page, '#main')
+  await page.clock.fastForward(400)
+  assert.equal(await place(), Math.min(last, 10))
+  await page.selectOption('#speed', '2')
+  await page.clock.fastForward(400)
+  assert.equal(await place(), Math.min(last, 30))
+  await click(page, '#main')
+  await page.clock.fastForward(400)
+  assert.ok(last <= 30 || await place() === 30, 'Pause does not pause')
+  if (await page.locator('.marked button').count() > 0) {
+    await click(page, '.marked button')
+    assert.equal(await place(), Number(await page.locator('.marked button').first().getAttribute('data-shot')))
+    await look('mark')
+  }
+  await click(page, '#time')
+  assert.ok(Math.abs(await place() - last / 2) <= 1 + last / 50, 'the slider does not move')
+  await look('middle')
+  await page.keyboard.press('End')
+  assert.equal(await place(), last)
+  await look('end')
+}

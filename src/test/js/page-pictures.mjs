@@ -1,0 +1,26 @@
+// Saves the stage of a lesson's page at each moment, at 100 %, as MOMENT-light.png and MOMENT-dark.png.
+// It gives the first answer to each question. LessonPageTest compares the pictures with the window's.
+//
+//   node src/test/js/page-pictures.mjs PAGE DIR
+
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { launch } from './browser.mjs'
+
+const [file, folder] = process.argv.slice(2)
+const browser = await launch()
+try {
+  const page = await browser.newPage({ viewport: { width: 1136, height: 900 }, reducedMotion: 'reduce', offline: true })
+  await page.goto(pathToFileURL(file).href)
+  await page.waitForSelector('.playing')
+  for (let moment; (moment = await page.getAttribute('#player', 'data-moment'));) {
+    for (const theme of ['light', 'dark']) {
+      await page.locator('#stage').screenshot({ path: join(folder, `${moment}-${theme}.png`) })
+      await page.dispatchEvent('#dark', 'click')
+    }
+    await page.keyboard.press('1')
+    await page.keyboard.press('Space')
+  }
+} finally {
+  await browser.close()
+}

@@ -1,0 +1,109 @@
+// Opens pages of `vitrine export --html` in Chromium, and uses each to its end on a laptop and on a
+// phone. Exits with code 1 if one has a defect.
+//
+//   node src/test/js/pages.mjs [--thorough] [--keep DIR] [--texts FILE] PAGE...
+//
+// --thorough  also in a frame with only the keyboard, on paper and without scripts
+// --keep      gets screenshots of all moments, and the file with the answers
+// --texts     each of its lines must be read on the page, letter by letter
+
+import assert from 'node:assert/strict'
+import { mkdirSync, readFileSync, statSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { parseArgs } from 'node:util'
+import { gunzipSync } from 'node:zlib'
+import { launch, refuse, watch } from './browser.mjs'
+import { checkLayout, takeLesson, takeLessonByKeys, takeRun } from './page-journeys.mjs'
+
+const LESSON_BYTES_MAX = 1_000_000
+
+/** @type {Record<string, import('playwright-core').BrowserContextOptions>} */
+const DEVICES = {
+  laptop: { viewport: { width: 1366, height: 768 }, colorScheme: 'light' },
+  phone: { viewport: { width: 390, height: 844 }, colorScheme: 'dark', reducedMotion: 'reduce', isMobile: true, hasTouch: true }
+}
+
+const { values: options, positionals: files } = parseArgs({
+  allowPositionals: true,
+  options: { thorough: { type: 'boolean' }, keep: { type: 'string' }, texts: { type: 'string' } }
+})
+if (files.length === 0) refuse('Name at least one page.')
+if (options.keep) mkdirSync(options.keep, { recursive: true })
+const texts = options.texts ? readFileSync(options.texts, 'utf8').split(/\r?\n/) : []
+const browser = await launch()
+
+/**
+ * @param {string} file
+ * @param {import('playwright-core').BrowserContextOptions} device
+ * @param {(page: import('playwright-core').Page, address: string) => Promise<void>} use
+ */
+async function inBrowser (file, device, use) {
+  const context = await browser.newContext({ ...device, offline: true })
+  const page = await context.newPage()
+  const address = pathToFileURL(file).href
+  const defects = watch(page, address)
+  try {
+    await use(page, address)
+  } finally {
+    await context.close()
+    assert.deepEqual(defects, [])
+  }
+}
+
+/** @param {string} file */
+async function check (file) {
+  const html = readFileSync(file, 'utf8')
+  const packed = html.match(/id="lesson">([^<]+)/)
+  /** @type {LessonData | null} */
+  const lesson = packed && JSON.parse(gunzipSync(Buffer.from(packed[1], 'base64')).toString())
+  assert.ok(!lesson || statSync(file).size < LESSON_BYTES_MAX, 'the page has 1 MB or more')
+  for (const [name, device] of Object.entries(DEVICES)) {
+    await inBrowser(file, device, async (page, address) => {
+      const kept = options.keep && join(options.keep, `${basename(file, '.html')}-${name}`)
+      let read = ''
+      /** @param {string} moment */
+      const look = async moment => {
+        read += await checkLayout(page)
+        if (kept) await page.screenshot({ path: `${kept}-${moment}.png`, animations: 'disabled' })
+      }
+      await page.goto(address)
+      if (html.includes('id="player"')) await page.waitForSelector('.playing')
+      // Each question gets the right answer on one device, and a wrong one on the other.
+      if (lesson) await takeLesson(page, lesson, name === 'laptop', look, kept && `${kept}.json`)
+      else if (html.includes('id="run"')) await takeRun(page, look)
+      else await look('whole')
+      texts.forEach(text => assert.ok(read.includes(text), `the page does not show ${text}`))
+    })
+  }
+  if (options.thorough) await checkHandout(file)
+  if (options.thorough && lesson) await inBrowser(file, { reducedMotion: 'reduce' }, page => takeLessonByKeys(page, html, lesson))
+}
+
+/** @param {string} file */
+async function checkHandout (file) {
+  for (const isPaper of [true, false]) {
+    await inBrowser(file, { ...DEVICES.phone, javaScriptEnabled: isPaper }, async (page, address) => {
+      await page.goto(address)
+      if (isPaper) {
+        await page.waitForSelector('.playing')
+        await page.emulateMedia({ media: 'print' })
+      }
+      assert.ok(await page.isVisible('main') && !await page.isVisible('#player'), 'the page is no hand-out')
+    })
+  }
+}
+
+let good = 0
+for (const file of files) {
+  try {
+    await check(file)
+    good++
+    console.log(`ok     ${basename(file).padEnd(32)} ${Math.round(statSync(file).size / 1000)} kB`)
+  } catch (error) {
+    console.log(`FAILED ${basename(file)}\n${error instanceof Error ? error.stack : error}`)
+  }
+}
+await browser.close()
+console.log(`${good} of ${files.length} pages have no defect.`)
+process.exitCode = good === files.length ? 0 : 1
