@@ -27,6 +27,8 @@ module dev.vitrine {
             com.fasterxml.jackson.databind;
     opens dev.vitrine.recording to
             com.fasterxml.jackson.databind;
+    opens dev.vitrine.security to
+            com.fasterxml.jackson.databind;
     opens dev.vitrine.workload to
             com.fasterxml.jackson.databind;
     opens dev.vitrine.ui.web to

@@ -47,6 +47,7 @@ final class ArchitectureTest {
         "dev.vitrine.env..",
         "dev.vitrine.wire..",
         "dev.vitrine.config..",
+        "dev.vitrine.security..",
         "dev.vitrine.log..",
         "dev.vitrine.replica..",
         "dev.vitrine.quorum..",

@@ -6,7 +6,9 @@ import dev.vitrine.broker.api.ControllerApis;
 import dev.vitrine.broker.api.DescribeAclsApi;
 import dev.vitrine.broker.api.DescribeClusterApi;
 import dev.vitrine.broker.api.DescribeQuorumApi;
+import dev.vitrine.broker.api.EnvelopeApi;
 import dev.vitrine.broker.api.Handler;
+import dev.vitrine.broker.rights.Guards;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.controller.ClusterImage;
 import dev.vitrine.controller.Controller;
@@ -65,7 +67,12 @@ public final class Broker implements Node {
         this.env = env;
         this.rpc = new Rpc(env, config.nodeId());
         this.connections =
-                new Connections(config, env, id -> image.topicName(id).orElse(""), events);
+                new Connections(
+                        config,
+                        env,
+                        id -> image.topicName(id).orElse(""),
+                        image.scramUsers(),
+                        events);
         QuorumCodec codec = new QuorumCodec(config.nodeId(), config.clusterId());
         this.controller =
                 new Controller(
@@ -92,8 +99,14 @@ public final class Broker implements Node {
                         events,
                         new QuorumPeers(rpc, codec, this::onQuorumAnswer),
                         replay);
+        Guards guards = new Guards(config.nodeId(), config.settings(), image, env.clock(), events);
         if (config.controller()) {
-            connections.serve(Listener.CONTROLLER, ofController(codec));
+            List<Handler> handlers = guards.around(Listener.CONTROLLER, ofController(codec));
+            connections.serve(Listener.CONTROLLER, handlers);
+            connections.serve(
+                    Listener.CONTROLLER,
+                    guards.around(
+                            Listener.CONTROLLER, List.of(new EnvelopeApi(controller, handlers))));
         }
         if (config.broker()) {
             this.role =
@@ -108,8 +121,12 @@ public final class Broker implements Node {
                             !metadata.recovery().cuts().isEmpty());
             connections.serve(
                     Listener.BROKER,
-                    role.handlers(
-                            controller, quorum, () -> connections.supportedApis(Listener.BROKER)));
+                    guards.around(
+                            Listener.BROKER,
+                            role.handlers(
+                                    controller,
+                                    quorum,
+                                    () -> connections.supportedApis(Listener.BROKER))));
         } else {
             this.role = null;
         }
@@ -121,7 +138,7 @@ public final class Broker implements Node {
         handlers.addAll(QuorumApi.all(codec, quorum));
         handlers.addAll(ControllerApis.all(controller, config.clusterId()));
         handlers.add(new DescribeQuorumApi(quorum, config.voters(), env.clock()));
-        handlers.add(new DescribeAclsApi());
+        handlers.add(new DescribeAclsApi(config.settings(), image.acls()));
         handlers.add(
                 DescribeClusterApi.ofControllers(
                         config.clusterId(), config.voters(), quorum::leader));

@@ -5,16 +5,13 @@ import dev.vitrine.broker.api.ApiSupport;
 import dev.vitrine.broker.api.ApiVersionsApi;
 import dev.vitrine.broker.api.ControllerApis;
 import dev.vitrine.broker.api.DeleteRecordsApi;
-import dev.vitrine.broker.api.DescribeAclsApi;
 import dev.vitrine.broker.api.DescribeClientQuotasApi;
 import dev.vitrine.broker.api.DescribeClusterApi;
 import dev.vitrine.broker.api.DescribeConfigsApi;
-import dev.vitrine.broker.api.DescribeDelegationTokenApi;
 import dev.vitrine.broker.api.DescribeLogDirsApi;
 import dev.vitrine.broker.api.DescribeProducersApi;
 import dev.vitrine.broker.api.DescribeQuorumApi;
 import dev.vitrine.broker.api.DescribeTopicPartitionsApi;
-import dev.vitrine.broker.api.DescribeUserScramCredentialsApi;
 import dev.vitrine.broker.api.FetchApi;
 import dev.vitrine.broker.api.FindCoordinatorApi;
 import dev.vitrine.broker.api.ForwardApi;
@@ -30,6 +27,7 @@ import dev.vitrine.broker.api.OffsetForLeaderEpochApi;
 import dev.vitrine.broker.api.ProduceApi;
 import dev.vitrine.broker.api.ProducerIdBlocks;
 import dev.vitrine.broker.api.PushTelemetryApi;
+import dev.vitrine.broker.api.SecurityApis;
 import dev.vitrine.broker.api.TopicCreation;
 import dev.vitrine.broker.api.TransactionApis;
 import dev.vitrine.config.BrokerSettings;
@@ -197,10 +195,8 @@ final class BrokerRole implements IsrPort {
         handlers.add(new GetTelemetrySubscriptionsApi(env.random()));
         handlers.add(new PushTelemetryApi());
         handlers.add(new DescribeProducersApi(metadata, replicas));
-        handlers.add(new DescribeAclsApi());
+        handlers.addAll(SecurityApis.all(metadata));
         handlers.add(new DescribeClientQuotasApi());
-        handlers.add(new DescribeUserScramCredentialsApi());
-        handlers.add(new DescribeDelegationTokenApi());
         handlers.addAll(
                 TransactionApis.all(
                         transactions,

@@ -2,13 +2,17 @@ package dev.vitrine.broker;
 
 import dev.vitrine.broker.api.ApiRequest;
 import dev.vitrine.broker.api.ApiSupport;
+import dev.vitrine.broker.api.Caller;
 import dev.vitrine.broker.api.Handler;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Peer;
-import dev.vitrine.env.SecondListener;
+import dev.vitrine.env.PortKind;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.security.LoginRules;
+import dev.vitrine.security.PlainUsers;
+import dev.vitrine.security.ScramUsers;
 import dev.vitrine.wire.ErrorCodes;
 import dev.vitrine.wire.Frames;
 import dev.vitrine.wire.MalformedFrame;
@@ -31,7 +35,6 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,7 +47,8 @@ import java.util.function.Function;
 /// newer version the answer has version 0.
 final class Connections implements ApiRequest.Answer {
     private final int nodeId;
-    private final Optional<SecondListener> second;
+    private final NodeConfig config;
+    private final LoginRules loginRules;
     private final Environment env;
     private final Function<Uuid, String> topicName;
     private final Consumer<Event> events;
@@ -58,8 +62,18 @@ final class Connections implements ApiRequest.Answer {
         String clientId = "";
         @Nullable ApiRequest call;
 
+        /// Null unless it is at the SASL port.
+        @Nullable LoginGate gate;
+
         Connection(Peer.Inbound peer) {
             this.peer = peer;
+        }
+
+        Caller caller() {
+            if (gate != null) {
+                return new Caller(gate.login().principal(), false, gate.login());
+            }
+            return fromNode == Event.OUTSIDE ? Caller.ANONYMOUS : Caller.NODE;
         }
     }
 
@@ -68,9 +82,15 @@ final class Connections implements ApiRequest.Answer {
             NodeConfig config,
             Environment env,
             Function<Uuid, String> topicName,
+            ScramUsers scramUsers,
             Consumer<Event> events) {
         this.nodeId = config.nodeId();
-        this.second = config.second();
+        this.config = config;
+        this.loginRules =
+                new LoginRules(
+                        config.settings(),
+                        config.sasl().map(SaslListener::users).orElse(PlainUsers.NONE),
+                        scramUsers);
         this.topicName = topicName;
         this.env = env;
         this.events = events;
@@ -95,7 +115,13 @@ final class Connections implements ApiRequest.Answer {
     }
 
     void onOpened(long connection, Peer.Inbound peer) {
-        open.put(connection, new Connection(peer));
+        Connection opened = new Connection(peer);
+        if (peer.port() == PortKind.SASL) {
+            opened.gate =
+                    new LoginGate(
+                            nodeId, connection, () -> opened.clientId, loginRules, env, events);
+        }
+        open.put(connection, opened);
     }
 
     void onClosed(long connection) {
@@ -116,28 +142,35 @@ final class Connections implements ApiRequest.Answer {
         if (connection == null) {
             return;
         }
+        LoginGate gate = connection.gate;
         try {
-            Frames.Head head = Frames.head(frame);
-            Handler handler =
-                    ApiKeys.hasId(head.apiKey())
-                            ? handlersOf(connection.peer.listener())
-                                    .get(ApiKeys.forId(head.apiKey()))
-                            : null;
-            if (handler == null) {
-                nameUnserved(id, connection, head, frame);
-                reject(id, new Reason.ApiNotServed(head.apiKey()));
-            } else if (handler.support().allows(head.version())) {
-                accept(id, connection, Frames.decodeRequest(frame), handler);
-            } else if (handler.support().api() == ApiKeys.API_VERSIONS) {
-                answerTooNew(id, handler.support(), head);
-            } else {
-                nameUnserved(id, connection, head, frame);
-                reject(
-                        id,
-                        new Reason.VersionNotServed(handler.support().api().name, head.version()));
+            if (gate == null || gate.admits(frame)) {
+                dispatch(id, connection, frame);
             }
         } catch (MalformedFrame malformed) {
             reject(id, new Reason.FrameMalformed(String.valueOf(malformed.getMessage())));
+        }
+        if (gate != null) {
+            gate.closeIfFailed();
+        }
+    }
+
+    private void dispatch(long id, Connection connection, ByteBuffer frame) {
+        Frames.Head head = Frames.head(frame);
+        Handler handler =
+                ApiKeys.hasId(head.apiKey())
+                        ? handlersOf(connection.peer.listener()).get(ApiKeys.forId(head.apiKey()))
+                        : null;
+        if (handler == null) {
+            nameUnserved(id, connection, head, frame);
+            reject(id, new Reason.ApiNotServed(head.apiKey()));
+        } else if (handler.support().allows(head.version())) {
+            accept(id, connection, Frames.decodeRequest(frame), handler);
+        } else if (handler.support().api() == ApiKeys.API_VERSIONS) {
+            answerTooNew(id, handler.support(), head);
+        } else {
+            nameUnserved(id, connection, head, frame);
+            reject(id, new Reason.VersionNotServed(handler.support().api().name, head.version()));
         }
     }
 
@@ -162,7 +195,8 @@ final class Connections implements ApiRequest.Answer {
                         about.group(),
                         about.topics(),
                         connection.fromNode == Event.OUTSIDE ? Senders.of(request.body()) : null));
-        ApiRequest call = new ApiRequest(request, id, connection.peer.address(), this);
+        ApiRequest call =
+                new ApiRequest(request, id, connection.peer.address(), connection.caller(), this);
         connection.call = call;
         env.transport().mute(id);
         handler.handle(call);
@@ -185,7 +219,9 @@ final class Connections implements ApiRequest.Answer {
     private void name(long id, Connection connection, @Nullable String clientId, String software) {
         connection.named = true;
         connection.clientId = clientId == null ? "" : clientId;
-        connection.fromNode = Rpc.Peers.nodeOf(connection.clientId);
+        if (connection.peer.port() == PortKind.NODES) {
+            connection.fromNode = Rpc.Peers.nodeOf(connection.clientId);
+        }
         events.accept(
                 new Event.ClientConnected(
                         nodeId,
@@ -205,8 +241,8 @@ final class Connections implements ApiRequest.Answer {
             return;
         }
         connection.call = null;
-        if (body != null && connection.peer.isAtSecond()) {
-            SecondAddresses.putInto(body, second.orElseThrow());
+        if (body != null) {
+            ListenerAddresses.putInto(body, connection.peer.port(), config);
         }
         try {
             answer(id, connection, call.request(), body);

@@ -61,6 +61,10 @@ final class MetadataReplay implements Quorum.MetadataListener {
             case MetadataRecord.ConfigSet r -> settings = true;
             case MetadataRecord.TopicCreated r -> settings = true;
             case MetadataRecord.BrokerRegistered r -> {}
+            case MetadataRecord.AclCreated r -> {}
+            case MetadataRecord.AclDeleted r -> {}
+            case MetadataRecord.ScramCredentialSet r -> {}
+            case MetadataRecord.ScramCredentialDeleted r -> {}
             case MetadataRecord.BrokerFenced r -> {}
             case MetadataRecord.BrokerUnfenced r -> {}
             case MetadataRecord.BrokerInControlledShutdown r -> {}

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 /// @param firstProducerEpoch of a new transactional id: 0, unless a simulation wants to reach the
 ///   last epoch soon
 /// @param second the brokers' listener for clients in containers
+/// @param sasl the brokers' listener for clients that log in
 public record NodeConfig(
         int nodeId,
         boolean broker,
@@ -42,7 +43,8 @@ public record NodeConfig(
         Settings settings,
         boolean isRepeatable,
         short firstProducerEpoch,
-        Optional<SecondListener> second) {
+        Optional<SecondListener> second,
+        Optional<SaslListener> sasl) {
 
     public NodeConfig {
         voters = List.copyOf(voters);
@@ -74,6 +76,7 @@ public record NodeConfig(
                 settings,
                 isRepeatable,
                 (short) 0,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -91,6 +94,14 @@ public record NodeConfig(
                 listeners.add(SecondListener.NAME + "://127.0.0.1:" + second.get().portOf(nodeId));
                 advertised += "," + SecondListener.NAME + "://" + second.get().addressOf(nodeId);
                 protocols += "," + SecondListener.NAME + ":PLAINTEXT";
+            }
+            if (sasl.isPresent()) {
+                listeners.add(
+                        SaslListener.NAME
+                                + "://127.0.0.1:"
+                                + sasl.get().ports().applyAsInt(nodeId));
+                advertised += "," + listeners.getLast();
+                protocols += "," + SaslListener.NAME + ":" + SaslListener.NAME;
             }
             identity.put(BrokerSettings.ADVERTISED_LISTENERS.name(), advertised);
         }

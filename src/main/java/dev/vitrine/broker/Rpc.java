@@ -248,7 +248,7 @@ final class Rpc {
         return next;
     }
 
-    /// Recognises connections of other nodes by the client ids that nodes use.
+    /// The client ids of nodes. They tell the nodes apart, and count only at a port for nodes.
     static final class Peers {
         private static final String PREFIX = "vitrine-node-";
 

@@ -11,11 +11,17 @@ public final class BrokerSettings {
     /// All broker settings by name, in the order in which Kafka checks them.
     public static final SequencedMap<String, Setting> ALL = SettingTable.brokers("broker.settings");
 
+    /// The only value of `authorizer.class.name` that has an effect.
+    public static final String STANDARD_AUTHORIZER =
+            "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
     public static final Setting ADD_PARTITIONS_RETRY_MS =
             of("add.partitions.to.txn.retry.backoff.ms");
     public static final Setting ADD_PARTITIONS_RETRY_MS_MAX =
             of("add.partitions.to.txn.retry.backoff.max.ms");
     public static final Setting ADVERTISED_LISTENERS = of("advertised.listeners");
+    public static final Setting ALLOW_EVERYONE_WITHOUT_ACL = of("allow.everyone.if.no.acl.found");
+    public static final Setting AUTHORIZER_CLASS_NAME = of("authorizer.class.name");
     public static final Setting AUTO_CREATE_TOPICS = of("auto.create.topics.enable");
     public static final Setting AUTO_LEADER_REBALANCE_ENABLE = of("auto.leader.rebalance.enable");
     public static final Setting BROKER_HEARTBEAT_INTERVAL_MS = of("broker.heartbeat.interval.ms");
@@ -23,6 +29,7 @@ public final class BrokerSettings {
     public static final Setting BROKER_RACK = of("broker.rack");
     public static final Setting BROKER_SESSION_TIMEOUT_MS = of("broker.session.timeout.ms");
     public static final Setting CONNECTIONS_MAX_IDLE_MS = of("connections.max.idle.ms");
+    public static final Setting CONNECTIONS_MAX_REAUTH_MS = of("connections.max.reauth.ms");
     public static final Setting CONTROLLER_LISTENER_NAMES = of("controller.listener.names");
     public static final Setting QUORUM_ELECTION_BACKOFF_MAX_MS =
             of("controller.quorum.election.backoff.max.ms");
@@ -141,6 +148,8 @@ public final class BrokerSettings {
             of("share.coordinator.state.topic.prune.interval.ms");
     public static final Setting SHARE_COORDINATOR_WRITE_TIMEOUT_MS =
             of("share.coordinator.write.timeout.ms");
+    public static final Setting SASL_ENABLED_MECHANISMS = of("sasl.enabled.mechanisms");
+    public static final Setting SASL_SERVER_MAX_RECEIVE_SIZE = of("sasl.server.max.receive.size");
     public static final Setting SHARE_STATE_MIN_ISR = of("share.coordinator.state.topic.min.isr");
     public static final Setting SHARE_STATE_NUM_PARTITIONS =
             of("share.coordinator.state.topic.num.partitions");
@@ -149,6 +158,7 @@ public final class BrokerSettings {
     public static final Setting SHARE_STATE_SEGMENT_BYTES =
             of("share.coordinator.state.topic.segment.bytes");
     public static final Setting SOCKET_REQUEST_MAX_BYTES = of("socket.request.max.bytes");
+    public static final Setting SUPER_USERS = of("super.users");
     public static final Setting TRANSACTION_ID_EXPIRATION_CHECK_MS =
             of("transaction.remove.expired.transaction.cleanup.interval.ms");
     public static final Setting TRANSACTION_MAX_TIMEOUT_MS = of("transaction.max.timeout.ms");

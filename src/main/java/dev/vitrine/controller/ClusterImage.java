@@ -2,6 +2,8 @@ package dev.vitrine.controller;
 
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Invariant;
+import dev.vitrine.security.Acls;
+import dev.vitrine.security.ScramUsers;
 
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,8 @@ public final class ClusterImage {
     /// The features that were ever disabled.
     private final SortedSet<String> disabledFeatures = new TreeSet<>();
 
+    private final Acls acls = new Acls();
+    private final ScramUsers scramUsers = new ScramUsers();
     private long nextProducerId;
     private long nextOffset;
 
@@ -136,6 +140,14 @@ public final class ClusterImage {
                 .changedBy(configs(ResourceType.BROKER, brokerId));
     }
 
+    public Acls acls() {
+        return acls;
+    }
+
+    public ScramUsers scramUsers() {
+        return scramUsers;
+    }
+
     /// The levels of the enabled features, by name.
     public SortedMap<String, Integer> featureLevels() {
         return Collections.unmodifiableSortedMap(features);
@@ -197,6 +209,12 @@ public final class ClusterImage {
                 registered(r.brokerId(), r.brokerEpoch());
                 brokers.remove(r.brokerId());
             }
+            case MetadataRecord.AclCreated r -> acls.add(r.acl());
+            case MetadataRecord.AclDeleted r -> acls.remove(r.acl());
+            case MetadataRecord.ScramCredentialSet r ->
+                    scramUsers.put(r.user(), r.mechanism(), r.keys());
+            case MetadataRecord.ScramCredentialDeleted r ->
+                    scramUsers.remove(r.user(), r.mechanism());
             case MetadataRecord.TopicCreated r -> replayTopicCreated(r);
             case MetadataRecord.TopicDeleted r -> replayTopicDeleted(r);
             case MetadataRecord.PartitionCreated r -> replayPartitionCreated(r);

@@ -6,6 +6,7 @@ import dev.vitrine.env.Environment;
 import dev.vitrine.env.Invariant;
 import dev.vitrine.env.Node;
 import dev.vitrine.event.Event;
+import dev.vitrine.security.Authorizer;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,8 @@ public final class Controller {
     private final ReassignmentDecisions reassignments;
     private final TopicDecisions topics;
     private final TopicDeletions deletions;
+    private final AclDecisions acls;
+    private final ScramDecisions users;
     private final ConfigDecisions configs;
     private final EligibleReplicas eligible;
     private final FeatureDecisions features;
@@ -126,6 +129,8 @@ public final class Controller {
         this.reassignments = new ReassignmentDecisions(image, changes);
         this.brokers = new BrokerDecisions(image, sessions, partitions);
         this.topics = new TopicDecisions(image, config, env.random());
+        this.acls = new AclDecisions(image.acls());
+        this.users = new ScramDecisions(image.scramUsers());
         this.deletions = new TopicDeletions(image, config.settings());
         this.eligible = new EligibleReplicas(image, config.settings());
         this.configs = new ConfigDecisions(image, config.settings(), eligible);
@@ -212,6 +217,10 @@ public final class Controller {
             next = Math.min(next, pending.deadlineMs);
         }
         return next;
+    }
+
+    public boolean hasAuthorizer() {
+        return Authorizer.isOn(config.settings());
     }
 
     public boolean active() {
@@ -346,6 +355,9 @@ public final class Controller {
                     case Request.ListReassignments r -> reassignments.decideList(r);
                     case Request.ElectUncleanly() -> partitions.decideUncleanElections();
                     case Request.BalanceLeaders() -> partitions.decideBalance();
+                    case Request.CreateAcls r -> acls.decideCreate(r);
+                    case Request.DeleteAcls r -> acls.decideDelete(r);
+                    case Request.AlterScram r -> users.decide(r);
                     case Request.CreateTopics r -> topics.decideCreate(r);
                     case Request.DeleteTopics r -> deletions.decide(r);
                     case Request.CreatePartitions r -> topics.decideGrowth(r);

@@ -2,6 +2,7 @@ package dev.vitrine.controller;
 
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
+import dev.vitrine.security.Acl;
 
 import java.util.function.Consumer;
 
@@ -42,6 +43,10 @@ public final class ImageEvents {
             case MetadataRecord.BrokerInControlledShutdown r -> emitFencing(r.brokerId(), atMs);
             case MetadataRecord.BrokerUnregistered r ->
                     events.accept(new Event.BrokerUnregistered(node, atMs, r.brokerId()));
+            case MetadataRecord.AclCreated r -> emitAcl(r.acl(), true, atMs);
+            case MetadataRecord.AclDeleted r -> emitAcl(r.acl(), false, atMs);
+            case MetadataRecord.ScramCredentialSet r -> {}
+            case MetadataRecord.ScramCredentialDeleted r -> {}
             case MetadataRecord.TopicCreated r ->
                     events.accept(
                             new Event.TopicCreated(node, atMs, r.name(), r.topicId(), r.configs()));
@@ -74,6 +79,21 @@ public final class ImageEvents {
                                         b.epoch(),
                                         b.fenced(),
                                         b.inControlledShutdown())));
+    }
+
+    private void emitAcl(Acl acl, boolean added, long atMs) {
+        events.accept(
+                new Event.AclChanged(
+                        node,
+                        atMs,
+                        added,
+                        acl.principal(),
+                        acl.host(),
+                        acl.operation().name(),
+                        acl.allows(),
+                        acl.resourceType().name(),
+                        acl.resourceName(),
+                        acl.patternType().name()));
     }
 
     private void emitPartition(String topic, int partition, long atMs) {

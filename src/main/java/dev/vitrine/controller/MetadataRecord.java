@@ -10,6 +10,9 @@ import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
+import dev.vitrine.security.Acl;
+import dev.vitrine.security.Scram;
+import dev.vitrine.security.ScramKeys;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,14 @@ import java.util.stream.Collectors;
             name = "BrokerUnregistered"),
     @JsonSubTypes.Type(value = MetadataRecord.TopicCreated.class, name = "TopicCreated"),
     @JsonSubTypes.Type(value = MetadataRecord.TopicDeleted.class, name = "TopicDeleted"),
+    @JsonSubTypes.Type(value = MetadataRecord.AclCreated.class, name = "AclCreated"),
+    @JsonSubTypes.Type(value = MetadataRecord.AclDeleted.class, name = "AclDeleted"),
+    @JsonSubTypes.Type(
+            value = MetadataRecord.ScramCredentialSet.class,
+            name = "ScramCredentialSet"),
+    @JsonSubTypes.Type(
+            value = MetadataRecord.ScramCredentialDeleted.class,
+            name = "ScramCredentialDeleted"),
     @JsonSubTypes.Type(value = MetadataRecord.PartitionCreated.class, name = "PartitionCreated"),
     @JsonSubTypes.Type(value = MetadataRecord.PartitionChanged.class, name = "PartitionChanged"),
     @JsonSubTypes.Type(value = MetadataRecord.ConfigSet.class, name = "ConfigSet"),
@@ -334,6 +345,35 @@ public sealed interface MetadataRecord {
                     + brokerId
                     + " may hand out producer ids up to "
                     + (nextProducerId - 1);
+        }
+    }
+
+    record AclCreated(Acl acl) implements MetadataRecord {
+        @Override
+        public String text() {
+            return "an ACL is created: " + acl.text();
+        }
+    }
+
+    record AclDeleted(Acl acl) implements MetadataRecord {
+        @Override
+        public String text() {
+            return "an ACL is deleted: " + acl.text();
+        }
+    }
+
+    record ScramCredentialSet(String user, Scram mechanism, ScramKeys keys)
+            implements MetadataRecord {
+        @Override
+        public String text() {
+            return "user " + user + " has a new password for " + mechanism.text();
+        }
+    }
+
+    record ScramCredentialDeleted(String user, Scram mechanism) implements MetadataRecord {
+        @Override
+        public String text() {
+            return "user " + user + " can no longer log in with " + mechanism.text();
         }
     }
 

@@ -1,13 +1,16 @@
 package dev.vitrine.controller;
 
 import dev.vitrine.config.Settings;
+import dev.vitrine.security.Acl;
 
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /// A request to the active controller.
@@ -312,6 +315,29 @@ public sealed interface Request<R> {
             /// Accepts the loss of information.
             UNSAFE_DOWNGRADE
         }
+    }
+
+    // ---- users and ACLs -------------------------------------------------------------------------
+
+    /// The result for one ACL or user.
+    record Verdict(Errors error, @Nullable String message) {}
+
+    /// Creates ACLs (CreateAcls). The verdicts have their order.
+    record CreateAcls(List<Acl> acls) implements Request<List<Verdict>> {}
+
+    /// Deletes ACLs (DeleteAcls).
+    record DeleteAcls(List<AclBindingFilter> filters) implements Request<List<DeleteAcls.Outcome>> {
+        /// One for each filter, in their order.
+        public record Outcome(Errors error, @Nullable String message, List<Acl> deleted) {}
+    }
+
+    /// Changes SCRAM credentials (AlterUserScramCredentials). The verdicts are by user.
+    record AlterScram(List<AlterScram.Change> changes) implements Request<Map<String, Verdict>> {
+        /// @param password null deletes the credential
+        public record Change(String user, byte mechanism, @Nullable Password password) {}
+
+        @SuppressWarnings("ArrayRecordComponent") // It is never compared, and must not be printed.
+        public record Password(int iterations, byte[] salt, byte[] salted) {}
     }
 
     // ---- producer ids ---------------------------------------------------------------------------

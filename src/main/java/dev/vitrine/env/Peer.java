@@ -3,11 +3,13 @@ package dev.vitrine.env;
 /// The other side of a connection.
 public sealed interface Peer {
     /// A peer that connected to one of this node's listeners, from `address` (`127.0.0.1:43210`).
-    ///
-    /// @param isAtSecond whether it connected to the broker's [SecondListener]
-    record Inbound(Listener listener, String address, boolean isAtSecond) implements Peer {
+    record Inbound(Listener listener, String address, PortKind port) implements Peer {
+        /// At a controller's port, or at a broker's port for clients without a login.
         public Inbound(Listener listener, String address) {
-            this(listener, address, false);
+            this(
+                    listener,
+                    address,
+                    listener == Listener.CONTROLLER ? PortKind.NODES : PortKind.PLAIN);
         }
     }
 

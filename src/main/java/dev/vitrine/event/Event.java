@@ -587,6 +587,67 @@ public sealed interface Event {
     /// A transactional id was not used for `transactional.id.expiration.ms`.
     record TransactionalIdExpired(int node, long atMs, String transactionalId) implements Event {}
 
+    // ---- logins and rights ---------------------------------------------------------------------
+
+    /// A client has logged in on a connection.
+    ///
+    /// @param principal `User:ann`
+    record ClientLoggedIn(
+            int node,
+            long atMs,
+            long connection,
+            String clientId,
+            String principal,
+            String mechanism)
+            implements Event {}
+
+    /// A login has failed, and its connection is closed.
+    ///
+    /// @param user empty unless the cluster knows it: it may be a password in the wrong field
+    /// @param mechanism empty unless it is enabled
+    record LoginFailed(
+            int node,
+            long atMs,
+            long connection,
+            String clientId,
+            String user,
+            String mechanism,
+            Reason why)
+            implements Event {}
+
+    /// A request lacks a right, and its answer will have an error. For a forwarded request the
+    /// controller emits it, with the broker's connection.
+    ///
+    /// @param operation Kafka's name, such as `WRITE`
+    /// @param resourceType Kafka's name, such as `TOPIC`
+    record AccessDenied(
+            int node,
+            long atMs,
+            long connection,
+            String clientId,
+            String principal,
+            String api,
+            String operation,
+            String resourceType,
+            String resourceName)
+            implements Event {}
+
+    /// This node has applied the creation or the deletion of an ACL.
+    ///
+    /// @param patternType `LITERAL` or `PREFIXED`
+    record AclChanged(
+            int node,
+            long atMs,
+            boolean added,
+            String principal,
+            String host,
+            String operation,
+            boolean allow,
+            String resourceType,
+            String resourceName,
+            String patternType)
+            implements Event {}
+
     // ---- the wire ------------------------------------------------------------------------------
 
     /// Somebody connected to this node and named itself with its first request.

@@ -228,6 +228,27 @@ public sealed interface Reason {
     /// A new producer with the same `transactional.id` started, and the old one is fenced.
     record ProducerReplaced() implements Reason {}
 
+    // ---- logins --------------------------------------------------------------------------------
+
+    record PasswordWrong() implements Reason {}
+
+    /// The user has no password for this mechanism.
+    record UserUnknown(String mechanism) implements Reason {}
+
+    record MechanismNotEnabled(List<String> enabled) implements Reason {}
+
+    /// A message does not follow the rules of its SASL mechanism.
+    record LoginMalformed() implements Reason {}
+
+    /// A request came to the SASL port before a login.
+    record LoginRequired() implements Reason {}
+
+    /// A login is older than `connections.max.reauth.ms`.
+    record LoginExpired(long lifetimeMs) implements Reason {}
+
+    /// A client began TLS at the SASL port.
+    record TlsAtSaslPort() implements Reason {}
+
     // ---- connections and clients ---------------------------------------------------------------
 
     record ApiNotServed(int apiKey) implements Reason {}

@@ -136,6 +136,23 @@ public final class ReasonText {
             case Reason.ProducerReplaced _ ->
                     Message.of("a new producer with the same transactional.id started");
 
+            case Reason.PasswordWrong() -> Message.of("the password is wrong");
+            case Reason.UserUnknown(String mechanism) ->
+                    Message.of("the brokers know no such user for sasl.mechanism=%s", mechanism);
+            case Reason.MechanismNotEnabled(List<String> enabled) ->
+                    Message.of("its sasl.mechanism is not among %s", String.join(", ", enabled));
+            case Reason.LoginMalformed() -> Message.of("its SASL message is incomplete or invalid");
+            case Reason.LoginRequired() ->
+                    Message.of(
+                            "it has not logged in, but this port needs"
+                                    + " security.protocol=SASL_PLAINTEXT");
+            case Reason.LoginExpired(long lifetimeMs) ->
+                    Message.of(
+                            "it did not log in again within connections.max.reauth.ms=%s",
+                            lifetimeMs);
+            case Reason.TlsAtSaslPort() ->
+                    Message.of(
+                            "it speaks TLS, but this port needs security.protocol=SASL_PLAINTEXT");
             case Reason.ApiNotServed(int apiKey) ->
                     Message.of("API key %s is not served here", apiKey);
             case Reason.VersionNotServed(String api, int version) ->
@@ -217,6 +234,13 @@ public final class ReasonText {
                     Reason.GroupEmpty _,
                     Reason.GroupNotStored _,
                     Reason.ProducerReplaced _,
+                    Reason.PasswordWrong _,
+                    Reason.UserUnknown _,
+                    Reason.MechanismNotEnabled _,
+                    Reason.LoginMalformed _,
+                    Reason.LoginRequired _,
+                    Reason.LoginExpired _,
+                    Reason.TlsAtSaslPort _,
                     Reason.ApiNotServed _,
                     Reason.VersionNotServed _,
                     Reason.FrameMalformed _,

@@ -1,6 +1,7 @@
 package dev.vitrine.live;
 
 import dev.vitrine.env.Listener;
+import dev.vitrine.env.PortKind;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,17 +36,15 @@ final class Acceptors {
     private boolean saidFull;
 
     /// The attachment of a listening socket's key.
-    ///
-    /// @param isSecond whether the socket belongs to the broker's second listener
-    record Listening(Listener listener, boolean isSecond) {}
+    record Listening(Listener listener, PortKind port) {}
 
     Acceptors(int nodeId, Ports.Listeners listeners, Selector selector, int connectionsMax)
             throws IOException {
         this.nodeId = nodeId;
         limit(connectionsMax);
-        register(listeners.broker(), new Listening(Listener.BROKER, false), selector);
-        register(listeners.second(), new Listening(Listener.BROKER, true), selector);
-        register(listeners.controller(), new Listening(Listener.CONTROLLER, false), selector);
+        for (var each : listeners.sockets().entrySet()) {
+            register(each.getValue(), each.getKey(), selector);
+        }
     }
 
     /// Changes how many connections the node accepts.

@@ -2,6 +2,7 @@ package dev.vitrine.live;
 
 import dev.vitrine.broker.Broker;
 import dev.vitrine.broker.NodeConfig;
+import dev.vitrine.broker.SaslListener;
 import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
@@ -168,7 +169,13 @@ public final class Cluster implements AutoCloseable {
     private ManagedNode member(int nodeId, Role role) {
         int port = config.portOf(nodeId);
         String rack = nodeId <= config.racks().size() ? config.racks().get(nodeId - 1) : "";
-        Ports ports = new Ports(role, port, config.secondPortOf(nodeId), PortReservation::socket);
+        Ports ports =
+                new Ports(
+                        role,
+                        port,
+                        config.secondPortOf(nodeId),
+                        config.saslPortOf(nodeId),
+                        PortReservation::socket);
         return new ManagedNode(
                 nodeId,
                 role,
@@ -210,7 +217,8 @@ public final class Cluster implements AutoCloseable {
                                                 folder.nodeFolder(member.id).toString())),
                         config.isRepeatable(),
                         (short) 0,
-                        config.second());
+                        config.second(),
+                        config.sasl().map(it -> new SaslListener(network::saslPortOf, it.users())));
         LiveNode run =
                 new LiveNode(
                         described,
@@ -262,6 +270,21 @@ public final class Cluster implements AutoCloseable {
                 .filter(member -> member.role.isBroker())
                 .flatMap(member -> config.second().map(it -> it.addressOf(member.id)).stream())
                 .collect(Collectors.joining(","));
+    }
+
+    /// The addresses for clients that log in; empty without a SASL listener.
+    public String loginBootstrap() {
+        return loginPorts().stream()
+                .map(port -> "127.0.0.1:" + port)
+                .collect(Collectors.joining(","));
+    }
+
+    /// The ports of these addresses.
+    public List<Integer> loginPorts() {
+        return members.keySet().stream()
+                .map(network::saslPortOf)
+                .filter(port -> port != 0)
+                .toList();
     }
 
     /// 22 characters of base64, kept with the data.

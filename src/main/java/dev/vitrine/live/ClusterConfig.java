@@ -5,13 +5,16 @@ import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Setting;
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.SecondListener;
+import dev.vitrine.security.LoginRules;
 
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// How a cluster starts.
 ///
@@ -23,6 +26,7 @@ import java.util.TreeMap;
 ///   chooses the ports, as it always does for controller listeners
 /// @param second the listener for clients in containers. If its port is close to `basePort`, the
 ///   brokers' ports of both listeners are 100 apart
+/// @param sasl the listener for clients that log in; its ports are apart in the same way
 /// @param dataDir where the data is kept; without it the cluster uses a temporary folder and
 ///   deletes it at the end
 /// @param settings Kafka's broker settings, for all nodes
@@ -33,6 +37,7 @@ public record ClusterConfig(
         boolean rolesAreAsked,
         int basePort,
         Optional<SecondListener> second,
+        Optional<SaslConfig> sasl,
         Optional<Path> dataDir,
         Map<String, String> settings,
         List<String> racks,
@@ -50,13 +55,27 @@ public record ClusterConfig(
         roles = List.copyOf(roles);
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
         racks = List.copyOf(racks);
-        second =
-                second.map(it -> new SecondListener(it.host(), it.firstPort(), step(basePort, it)));
+        int step = step(firstPorts(basePort, second, sasl));
+        second = second.map(it -> new SecondListener(it.host(), it.firstPort(), step));
     }
 
-    private static int step(int basePort, SecondListener second) {
-        boolean isClose = Math.abs(second.firstPort() - basePort) < Cluster.NODES_MAX;
-        return basePort != 0 && isClose ? WIDE_STEP : 1;
+    /// The fixed ports of broker 1, sorted.
+    private static int[] firstPorts(
+            int basePort, Optional<SecondListener> second, Optional<SaslConfig> sasl) {
+        return IntStream.of(
+                        basePort,
+                        second.map(SecondListener::firstPort).orElse(0),
+                        sasl.map(SaslConfig::firstPort).orElse(0))
+                .filter(port -> port != 0)
+                .sorted()
+                .toArray();
+    }
+
+    private static int step(int[] firstPorts) {
+        boolean areClose =
+                IntStream.range(1, firstPorts.length)
+                        .anyMatch(i -> firstPorts[i] - firstPorts[i - 1] < Cluster.NODES_MAX);
+        return areClose ? WIDE_STEP : 1;
     }
 
     /// Brokers that are also controllers, on ports that the system chooses, with Kafka's defaults.
@@ -67,7 +86,15 @@ public record ClusterConfig(
     /// Nodes with these roles, on ports that the system chooses, with Kafka's defaults.
     public static ClusterConfig ofRoles(List<Role> roles) {
         return new ClusterConfig(
-                roles, false, 0, Optional.empty(), Optional.empty(), Map.of(), List.of(), false);
+                roles,
+                false,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                false);
     }
 
     /// The cluster whose data is in a folder, on ports that the system chooses, with Kafka's
@@ -82,18 +109,39 @@ public record ClusterConfig(
 
     public ClusterConfig withBasePort(int port) {
         return new ClusterConfig(
-                roles, rolesAreAsked, port, second, dataDir, settings, racks, isRepeatable);
+                roles, rolesAreAsked, port, second, sasl, dataDir, settings, racks, isRepeatable);
     }
 
     public ClusterConfig withSecondListener(Optional<SecondListener> listener) {
         return new ClusterConfig(
-                roles, rolesAreAsked, basePort, listener, dataDir, settings, racks, isRepeatable);
+                roles,
+                rolesAreAsked,
+                basePort,
+                listener,
+                sasl,
+                dataDir,
+                settings,
+                racks,
+                isRepeatable);
+    }
+
+    public ClusterConfig withSasl(Optional<SaslConfig> listener) {
+        return new ClusterConfig(
+                roles,
+                rolesAreAsked,
+                basePort,
+                second,
+                listener,
+                dataDir,
+                settings,
+                racks,
+                isRepeatable);
     }
 
     /// With a number of nodes that the user chose.
     public ClusterConfig withRolesAsked() {
         return new ClusterConfig(
-                roles, true, basePort, second, dataDir, settings, racks, isRepeatable);
+                roles, true, basePort, second, sasl, dataDir, settings, racks, isRepeatable);
     }
 
     public ClusterConfig withDataDir(Path folder) {
@@ -102,6 +150,7 @@ public record ClusterConfig(
                 rolesAreAsked,
                 basePort,
                 second,
+                sasl,
                 Optional.of(folder),
                 settings,
                 racks,
@@ -110,12 +159,28 @@ public record ClusterConfig(
 
     public ClusterConfig withSettings(Map<String, String> changed) {
         return new ClusterConfig(
-                roles, rolesAreAsked, basePort, second, dataDir, changed, racks, isRepeatable);
+                roles,
+                rolesAreAsked,
+                basePort,
+                second,
+                sasl,
+                dataDir,
+                changed,
+                racks,
+                isRepeatable);
     }
 
     public ClusterConfig withRacks(List<String> named) {
         return new ClusterConfig(
-                roles, rolesAreAsked, basePort, second, dataDir, settings, named, isRepeatable);
+                roles,
+                rolesAreAsked,
+                basePort,
+                second,
+                sasl,
+                dataDir,
+                settings,
+                named,
+                isRepeatable);
     }
 
     /// With the same replicas and the same active controller in every run. Brokers store their high
@@ -124,7 +189,8 @@ public record ClusterConfig(
     public ClusterConfig repeatable() {
         Map<String, String> all = new TreeMap<>(settings);
         all.putIfAbsent(BrokerSettings.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS.name(), "200");
-        return new ClusterConfig(roles, rolesAreAsked, basePort, second, dataDir, all, racks, true);
+        return new ClusterConfig(
+                roles, rolesAreAsked, basePort, second, sasl, dataDir, all, racks, true);
     }
 
     /// @throws ClusterException with one sentence when no cluster can start like this
@@ -152,6 +218,7 @@ public record ClusterConfig(
         try {
             Settings checked = Settings.ofBroker(settings);
             BrokerChange.checkTogether(checked);
+            sasl.ifPresent(listener -> checkSasl(listener, checked));
             for (String name : settings.keySet()) {
                 if (BrokerSettings.of(name).identity()) {
                     throw new ClusterException(
@@ -176,12 +243,38 @@ public record ClusterConfig(
         secondPortOf(roles.size());
     }
 
+    private void checkSasl(SaslConfig listener, Settings checked) {
+        int port = listener.firstPort();
+        if (port < 0 || port > PORT_MAX) {
+            throw new ClusterException("the SASL listener needs a port from 0 to " + PORT_MAX);
+        }
+        if (port != 0 && (port == basePort || port == secondPortOf(1))) {
+            throw new ClusterException("the SASL listener needs another port than " + port);
+        }
+        if (LoginRules.mechanisms(checked).isEmpty()) {
+            throw new ClusterException(
+                    "sasl.enabled.mechanisms needs one of "
+                            + String.join(", ", LoginRules.MECHANISMS));
+        }
+        portOf(roles.size());
+        portAfter(port, roles.size());
+    }
+
     /// The port of a node's broker; 0 when the system chooses.
     ///
     /// @throws ClusterException with one sentence when there is no such port
     int portOf(int nodeId) {
-        int step = second.map(SecondListener::step).orElse(1);
-        return basePort == 0 ? 0 : possible(basePort, nodeId, basePort + (nodeId - 1) * step);
+        return portAfter(basePort, nodeId);
+    }
+
+    /// The port of a broker's SASL listener; 0 when the system chooses, empty for none.
+    OptionalInt saslPortOf(int nodeId) {
+        return sasl.stream().mapToInt(it -> portAfter(it.firstPort(), nodeId)).findFirst();
+    }
+
+    private int portAfter(int firstPort, int nodeId) {
+        int step = step(firstPorts(basePort, second, sasl));
+        return firstPort == 0 ? 0 : possible(firstPort, nodeId, firstPort + (nodeId - 1) * step);
     }
 
     /// The port of a broker's second listener; 0 for none.

@@ -3,6 +3,7 @@ package dev.vitrine.live;
 import dev.vitrine.env.Buffers;
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Peer;
+import dev.vitrine.env.PortKind;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
 import dev.vitrine.fault.Route;
@@ -130,7 +131,7 @@ final class Connection {
         this.state = outbound ? State.CONNECTING : State.OPEN;
         this.listener =
                 switch (peer) {
-                    case Peer.Inbound(Listener at, String _, boolean _) -> at;
+                    case Peer.Inbound(Listener at, String _, PortKind _) -> at;
                     case Peer.Outbound(int _, Listener at) -> at;
                 };
     }

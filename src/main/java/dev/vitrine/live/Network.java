@@ -38,6 +38,12 @@ final class Network {
         return ports == null ? 0 : ports.of(listener);
     }
 
+    /// The port of a node for clients that log in; 0 when there is none.
+    int saslPortOf(int nodeId) {
+        Ports ports = addresses.get(nodeId);
+        return ports == null ? 0 : ports.saslPort();
+    }
+
     /// A number for a connection, unique in the cluster.
     long nextConnection() {
         return connections.incrementAndGet();

@@ -310,9 +310,7 @@ final class NioTransport implements Transport {
                         register(
                                 network.nextConnection(),
                                 new Peer.Inbound(
-                                        at.listener(),
-                                        host + ":" + remote.getPort(),
-                                        at.isSecond()),
+                                        at.listener(), host + ":" + remote.getPort(), at.port()),
                                 network.endAt(remote),
                                 channel,
                                 0);

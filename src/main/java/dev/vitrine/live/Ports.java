@@ -1,6 +1,7 @@
 package dev.vitrine.live;
 
 import dev.vitrine.env.Listener;
+import dev.vitrine.env.PortKind;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,10 @@ import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -32,8 +36,15 @@ final class Ports {
     private static final int BACKLOG_MAX = 128;
 
     private final Port broker;
-    private final Port second;
+    private final Port sasl;
+
+    /// Where other brokers connect.
+    private final Port internal;
+
     private final Port controller;
+
+    /// Those with a fixed number come first.
+    private final Map<Acceptors.Listening, Port> all = new LinkedHashMap<>();
 
     /// The port that the broker advertises instead of its own; its number is 0 if there is none.
     /// Nobody listens there.
@@ -43,12 +54,26 @@ final class Ports {
 
     /// @param brokerPort 0 when the system chooses the port
     /// @param secondPort of the broker's second listener; 0 for none
+    /// @param saslPort empty for none, 0 when the system chooses
     /// @param sockets makes the sockets that reserve ports
-    Ports(Role role, int brokerPort, int secondPort, Supplier<Socket> sockets) {
+    Ports(
+            Role role,
+            int brokerPort,
+            int secondPort,
+            OptionalInt saslPort,
+            Supplier<Socket> sockets) {
         this.sockets = sockets;
         this.broker = new Port(role.isBroker(), brokerPort);
-        this.second = new Port(role.isBroker() && secondPort != 0, secondPort);
+        this.sasl = new Port(role.isBroker() && saslPort.isPresent(), saslPort.orElse(0));
+        this.internal = new Port(role.isBroker(), 0);
         this.controller = new Port(role.isController(), 0);
+        all.put(new Acceptors.Listening(Listener.BROKER, PortKind.PLAIN), broker);
+        all.put(
+                new Acceptors.Listening(Listener.BROKER, PortKind.SECOND),
+                new Port(role.isBroker() && secondPort != 0, secondPort));
+        all.put(new Acceptors.Listening(Listener.BROKER, PortKind.SASL), sasl);
+        all.put(new Acceptors.Listening(Listener.BROKER, PortKind.NODES), internal);
+        all.put(new Acceptors.Listening(Listener.CONTROLLER, PortKind.NODES), controller);
     }
 
     /// The port of one listener.
@@ -68,14 +93,9 @@ final class Ports {
     }
 
     /// The sockets of a running node: each listener has one for each address, or none.
-    record Listeners(
-            List<ServerSocketChannel> broker,
-            List<ServerSocketChannel> second,
-            List<ServerSocketChannel> controller) {
+    record Listeners(Map<Acceptors.Listening, List<ServerSocketChannel>> sockets) {
         void close() {
-            closeAll(broker);
-            closeAll(second);
-            closeAll(controller);
+            sockets.values().forEach(Ports::closeAll);
         }
     }
 
@@ -83,30 +103,24 @@ final class Ports {
     ///
     /// @throws ClusterException with one sentence when a port is in use
     synchronized Listeners listen() {
-        List<ServerSocketChannel> atBroker = listen(broker);
-        List<ServerSocketChannel> atSecond = List.of();
+        Listeners opened = new Listeners(new LinkedHashMap<>());
         try {
-            atSecond = listen(second);
-            return new Listeners(atBroker, atSecond, listen(controller));
+            all.forEach((at, port) -> opened.sockets.put(at, listen(port)));
+            return opened;
         } catch (ClusterException e) {
-            closeAll(atBroker);
-            closeAll(atSecond);
+            opened.close();
             throw e;
         }
     }
 
     /// Reserves the ports while the node is down.
     synchronized void hold() {
-        hold(broker);
-        hold(second);
-        hold(controller);
+        all.values().forEach(this::hold);
     }
 
     /// Releases the ports.
     synchronized void free() {
-        free(broker);
-        free(second);
-        free(controller);
+        all.values().forEach(port -> free(port));
         free(wrong);
     }
 
@@ -145,6 +159,10 @@ final class Ports {
         return broker.wanted ? broker.number : 0;
     }
 
+    int saslPort() {
+        return sasl.wanted ? sasl.number : 0;
+    }
+
     int controllerPort() {
         return controller.wanted ? controller.number : 0;
     }
@@ -155,7 +173,7 @@ final class Ports {
             return controllerPort();
         }
         int other = wrong.number;
-        return other == 0 ? brokerPort() : other;
+        return other == 0 ? internal.number : other;
     }
 
     private static List<ServerSocketChannel> listen(Port port) {

@@ -228,6 +228,10 @@ public final class Projector implements Copyable {
                 traffic.movedOn(e).ifPresent(deliveries::lost);
             }
             case Event.FrameRefused e -> {}
+            case Event.ClientLoggedIn e -> {}
+            case Event.LoginFailed e -> {}
+            case Event.AccessDenied e -> {}
+            case Event.AclChanged e -> {}
             case Event.ClientStarted e -> {
                 clients.started(e);
                 deliveries.started(e);

@@ -361,6 +361,7 @@ public final class Simulation {
                             Settings.ofBroker(options.settings()),
                             false,
                             options.transactions().firstEpoch(),
+                            Optional.empty(),
                             Optional.empty());
             world.add(id, new Programs.BrokerProgram(config, bug), disk(world.stream("disk", id)));
         }

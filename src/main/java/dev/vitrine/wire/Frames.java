@@ -2,6 +2,7 @@ package dev.vitrine.wire;
 
 import dev.vitrine.env.Buffers;
 
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -12,6 +13,7 @@ import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.BufferUnderflowException;
@@ -122,13 +124,32 @@ public final class Frames {
 
     /// The response to a request that failed: UNKNOWN_SERVER_ERROR, in all its parts.
     public static ApiMessage failure(Request request) {
+        return parsed(request).getErrorResponse(Errors.UNKNOWN_SERVER_ERROR.exception()).data();
+    }
+
+    /// Kafka's response to a request that fails as a whole.
+    ///
+    /// @return null if the request has no response, or Kafka's classes reject its values
+    public static @Nullable ApiMessage errorResponse(Request request, ApiException error) {
+        try {
+            AbstractResponse response = parsed(request).getErrorResponse(error);
+            if (response == null) {
+                return null;
+            }
+            // Throws if the response cannot be written in this version.
+            var _ = response.data().size(new ObjectSerializationCache(), request.version);
+            return response.data();
+        } catch (RuntimeException e) {
+            return null;
+        }
+    }
+
+    private static AbstractRequest parsed(Request request) {
         return AbstractRequest.parseRequest(
                         request.api,
                         request.version,
                         MessageUtil.toByteBufferAccessor(request.body, request.version))
-                .request
-                .getErrorResponse(Errors.UNKNOWN_SERVER_ERROR.exception())
-                .data();
+                .request;
     }
 
     /// Encodes a request.

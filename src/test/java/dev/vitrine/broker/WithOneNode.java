@@ -7,6 +7,7 @@ import dev.vitrine.config.Settings;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Peer;
+import dev.vitrine.env.PortKind;
 import dev.vitrine.event.Event;
 import dev.vitrine.log.MemoryStorage;
 import dev.vitrine.wire.Frames;
@@ -149,7 +150,10 @@ abstract class WithOneNode {
         @Override
         public long connect(int nodeId, Listener listener) {
             long out = 2 * nextConnection++;
-            inputs.add(() -> node.onOpened(out + 1, new Peer.Inbound(listener, "127.0.0.1:50001")));
+            inputs.add(() ->
+                    node.onOpened(
+                            out + 1,
+                            new Peer.Inbound(listener, "127.0.0.1:50001", PortKind.NODES)));
             inputs.add(() -> node.onOpened(out, new Peer.Outbound(nodeId, listener)));
             return out;
         }

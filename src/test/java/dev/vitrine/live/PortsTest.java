@@ -18,13 +18,14 @@ import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 
 /// A port at which no broker listens refuses connections, also with the sockets of macOS.
 class PortsTest {
     /// Only a dropped attempt takes this long.
     private static final int CONNECT_MS_MAX = 5_000;
 
-    private final Ports ports = new Ports(Role.COMBINED, 0, 0, MacSocket::new);
+    private final Ports ports = new Ports(Role.COMBINED, 0, 0, OptionalInt.empty(), MacSocket::new);
 
     @AfterEach
     void free() {

@@ -1,11 +1,17 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.env.Invariant;
+import dev.vitrine.security.Login;
+import dev.vitrine.security.Rights;
 import dev.vitrine.wire.Frames;
 
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
 
 /// One request on its way through a node, from its frame to the frame of its answer.
 public final class ApiRequest {
@@ -21,13 +27,18 @@ public final class ApiRequest {
     private final Frames.Request request;
     private final long connection;
     private final String address;
+    private final Caller caller;
     private final Answer answer;
+    private Rights rights = Rights.ALL;
+    private Consumer<ApiMessage> beforeReply = _ -> {};
     private boolean answered;
     private Errors refusal = Errors.NONE;
     private Runnable whenAbandoned = () -> {};
 
     /// @param address where the client connected from, `127.0.0.1:43210`
-    public ApiRequest(Frames.Request request, long connection, String address, Answer answer) {
+    public ApiRequest(
+            Frames.Request request, long connection, String address, Caller caller, Answer answer) {
+        this.caller = caller;
         this.request = request;
         this.connection = connection;
         this.address = address;
@@ -54,8 +65,41 @@ public final class ApiRequest {
 
     /// The client's host as in group descriptions, `/127.0.0.1`.
     public String host() {
+        return "/" + hostAddress();
+    }
+
+    /// The client's host as in ACLs, `127.0.0.1`.
+    public String hostAddress() {
         int colon = address.lastIndexOf(':');
-        return "/" + (colon < 0 ? address : address.substring(0, colon));
+        return colon < 0 ? address : address.substring(0, colon);
+    }
+
+    /// `User:ANONYMOUS` without a login.
+    public KafkaPrincipal principal() {
+        return caller.principal();
+    }
+
+    public boolean isFromNode() {
+        return caller.isNode();
+    }
+
+    /// Null unless the request came to the SASL port.
+    @Nullable Login login() {
+        return caller.login();
+    }
+
+    /// Most handlers need not ask: the package `broker.rights` has checked their requests.
+    public Rights rights() {
+        return rights;
+    }
+
+    public void restrictTo(Rights granted) {
+        rights = granted;
+    }
+
+    /// Changes the answer before it is sent, after the changes that were added earlier.
+    public <T extends ApiMessage> void beforeReply(Class<T> type, Consumer<T> change) {
+        beforeReply = beforeReply.andThen(body -> change.accept(type.cast(body)));
     }
 
     public <T extends ApiMessage> T body(Class<T> type) {
@@ -63,7 +107,23 @@ public final class ApiRequest {
     }
 
     public void reply(ApiMessage body) {
+        beforeReply.accept(body);
         answerOnce(body);
+    }
+
+    /// Answers with Kafka's response for an error of the whole request. If there is none, it closes
+    /// the connection.
+    public void fail(ApiException error) {
+        ApiMessage body = Frames.errorResponse(request, error);
+        if (body == null) {
+            closeConnection(Errors.forException(error));
+        } else {
+            answerOnce(body);
+        }
+    }
+
+    public boolean isAnswered() {
+        return answered;
     }
 
     /// Completes the request without a response.

@@ -1,11 +1,15 @@
 package dev.vitrine.broker.api;
 
+import dev.vitrine.security.Acl;
+import dev.vitrine.security.Rights;
+
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /// The operations that a client may perform on a resource, as the bits in an answer (KIP-430): one
-/// bit for the code of each operation. There is no authorization, so all operations of such a
-/// resource are allowed, whether or not it exists.
-final class AuthorizedOperations {
+/// bit for the code of each operation. Without an authorizer all operations of such a resource are
+/// allowed, whether or not it exists.
+public final class AuthorizedOperations {
     private AuthorizedOperations() {}
 
     static final int OF_TOPIC =
@@ -28,6 +32,17 @@ final class AuthorizedOperations {
                     AclOperation.DESCRIBE_CONFIGS,
                     AclOperation.ALTER_CONFIGS,
                     AclOperation.IDEMPOTENT_WRITE);
+
+    /// None for a client that may not describe the cluster.
+    public static int ofCluster(Rights rights) {
+        return rights.hasOnCluster(AclOperation.DESCRIBE)
+                ? rights.among(OF_CLUSTER, ResourceType.CLUSTER, Acl.CLUSTER_NAME)
+                : 0;
+    }
+
+    static int ofTopic(Rights rights, String topic) {
+        return rights.among(OF_TOPIC, ResourceType.TOPIC, topic);
+    }
 
     private static int bits(AclOperation... operations) {
         int bits = 0;

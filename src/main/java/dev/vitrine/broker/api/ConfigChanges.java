@@ -12,7 +12,9 @@ import dev.vitrine.controller.Request.AlterConfigs.Operation;
 import dev.vitrine.controller.Request.AlterConfigs.Outcome;
 import dev.vitrine.controller.Request.AlterConfigs.Resource;
 import dev.vitrine.controller.ResourceType;
+import dev.vitrine.security.Rights;
 
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,11 @@ final class ConfigChanges implements Handler {
         return support;
     }
 
+    @Override
+    public boolean forwards() {
+        return true;
+    }
+
     /// Rejects a part of a request.
     private static final class RejectedChange extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -63,7 +70,7 @@ final class ConfigChanges implements Handler {
         List<Resource> forwarded = new ArrayList<>();
         Set<String> repeated = repeated(request);
         for (Resource resource : request.resources()) {
-            Outcome outcome = check(resource, request.replaceAll(), repeated);
+            Outcome outcome = check(resource, request.replaceAll(), repeated, call.rights());
             outcomes.add(outcome);
             if (outcome == null) {
                 forwarded.add(resource);
@@ -73,9 +80,8 @@ final class ConfigChanges implements Handler {
             call.reply(ConfigMessages.answer(request, merged(outcomes, List.of())));
             return;
         }
-        controller.ask(
-                support.api(),
-                call.version(),
+        controller.forward(
+                call,
                 forwarded.size() == outcomes.size()
                         ? call.request().body()
                         : ConfigMessages.write(
@@ -121,7 +127,8 @@ final class ConfigChanges implements Handler {
     }
 
     /// @return null when the controller must decide
-    private @Nullable Outcome check(Resource resource, boolean replaceAll, Set<String> repeated) {
+    private @Nullable Outcome check(
+            Resource resource, boolean replaceAll, Set<String> repeated, Rights rights) {
         try {
             if (repeated.contains(identity(resource))) {
                 throw rejected("Each resource must appear at most once.");
@@ -133,6 +140,9 @@ final class ConfigChanges implements Handler {
             }
             switch (type) {
                 case BROKER_LOGGER -> {
+                    if (!rights.checkOnCluster(AclOperation.ALTER_CONFIGS)) {
+                        return new Outcome(Errors.CLUSTER_AUTHORIZATION_FAILED, null);
+                    }
                     checkLoggers(resource);
                     return Outcome.DONE;
                 }

@@ -21,7 +21,7 @@ import java.util.SortedSet;
 ///
 /// - From version 1 on it contains which members use the classic protocol.
 /// - Topics that no longer exist are left out of assignments.
-/// - There is no authorization: a client that asks for its allowed operations gets all of them.
+/// - Without an authorizer, a client that asks for its allowed operations gets all of them.
 public final class ConsumerGroupDescribeApi implements Handler {
     private static final byte SPEAKS_CLASSIC = 0;
     private static final byte SPEAKS_CONSUMER = 1;

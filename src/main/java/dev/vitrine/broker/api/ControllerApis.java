@@ -1,9 +1,13 @@
 package dev.vitrine.broker.api;
 
 import dev.vitrine.controller.Controller;
+import dev.vitrine.controller.Reply;
+
+import org.apache.kafka.common.protocol.ApiMessage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// The handlers of the controller's APIs.
 public final class ControllerApis {
@@ -25,6 +29,9 @@ public final class ControllerApis {
                 new CreateTopicsApi(controller),
                 new DeleteTopicsApi(controller),
                 new CreatePartitionsApi(controller),
+                new CreateAclsApi(controller),
+                new DeleteAclsApi(controller),
+                new AlterUserScramCredentialsApi(controller),
                 new ElectLeadersApi(controller),
                 new AlterPartitionReassignmentsApi(controller),
                 new ListPartitionReassignmentsApi(controller),
@@ -48,5 +55,13 @@ public final class ControllerApis {
                     });
         }
         return handlers;
+    }
+
+    /// Answers with the controller's decision, or fails the whole request.
+    static <R> void answer(ApiRequest call, Reply<R> reply, Function<R, ApiMessage> response) {
+        switch (reply) {
+            case Reply.Decided(var value) -> call.reply(response.apply(value));
+            case Reply.Rejected(var error, var message) -> call.fail(error.exception(message));
+        }
     }
 }

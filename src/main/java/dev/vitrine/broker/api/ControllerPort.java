@@ -13,4 +13,19 @@ public interface ControllerPort {
     ///
     /// @param done called once, later: with the response, or with null when none came in time
     void ask(ApiKeys api, short version, ApiMessage body, Consumer<@Nullable ApiMessage> done);
+
+    /// Like [#ask], for a client's request. If its rights count, it travels in an Envelope.
+    ///
+    /// @param body the request, or the part of it that the controller decides
+    default void forward(ApiRequest call, ApiMessage body, Consumer<@Nullable ApiMessage> done) {
+        if (call.rights().areChecked()) {
+            ask(
+                    ApiKeys.ENVELOPE,
+                    Envelopes.VERSION,
+                    Envelopes.wrap(call, body),
+                    response -> done.accept(Envelopes.unwrap(call, response)));
+        } else {
+            ask(call.request().api(), call.version(), body, done);
+        }
+    }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 ///
 /// - A group that does not exist is GROUP_ID_NOT_FOUND from version 6 on (KIP-1043), before that a
 ///   `Dead` group without an error.
-/// - There is no authorization: a client that asks for its allowed operations gets all of them.
+/// - Without an authorizer, a client that asks for its allowed operations gets all of them.
 public final class DescribeGroupsApi implements Handler {
     private static final int NOT_FOUND_SINCE = 6;
 

@@ -4,7 +4,9 @@ import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.controller.BrokerRegistration;
 import dev.vitrine.controller.PartitionRegistration;
 import dev.vitrine.controller.TopicImage;
+import dev.vitrine.security.Rights;
 
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.Cursor;
@@ -14,6 +16,7 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.Descr
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -49,13 +52,15 @@ public final class DescribeTopicPartitionsApi implements Handler {
         SortedSet<String> names = new TreeSet<>();
         if (request.topics().isEmpty()) {
             names.addAll(metadata.image().topicNames());
+            names.removeIf(
+                    name -> !call.rights().has(AclOperation.DESCRIBE, ResourceType.TOPIC, name));
         } else {
             request.topics().forEach(topic -> names.add(topic.name()));
         }
         Errors requestError = rejection(request, names);
         call.reply(
                 requestError == Errors.NONE
-                        ? page(request, names)
+                        ? allowedPage(call.rights(), request, names)
                         : rejected(request.topics(), requestError));
     }
 
@@ -85,6 +90,30 @@ public final class DescribeTopicPartitionsApi implements Handler {
                                         .setName(topic.name())
                                         .setErrorCode(error.code()));
             }
+        }
+        return body;
+    }
+
+    /// The topics that the client may not describe follow the page.
+    private DescribeTopicPartitionsResponseData allowedPage(
+            Rights rights, DescribeTopicPartitionsRequestData request, SortedSet<String> names) {
+        String from = request.cursor() == null ? "" : request.cursor().topicName();
+        List<String> denied =
+                names.tailSet(from).stream()
+                        .filter(name ->
+                                !rights.check(AclOperation.DESCRIBE, ResourceType.TOPIC, name))
+                        .toList();
+        denied.forEach(names::remove);
+        DescribeTopicPartitionsResponseData body = page(request, names);
+        for (DescribeTopicPartitionsResponseTopic topic : body.topics()) {
+            topic.setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(rights, topic.name()));
+        }
+        for (String name : denied) {
+            body.topics()
+                    .add(
+                            new DescribeTopicPartitionsResponseTopic()
+                                    .setName(name)
+                                    .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
         }
         return body;
     }
@@ -132,8 +161,7 @@ public final class DescribeTopicPartitionsApi implements Handler {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(name)
                 .setErrorCode(TopicCreation.missingTopicError(name).code())
-                .setIsInternal(Topic.isInternal(name))
-                .setTopicAuthorizedOperations(AuthorizedOperations.OF_TOPIC);
+                .setIsInternal(Topic.isInternal(name));
     }
 
     private DescribeTopicPartitionsResponseTopic known(
@@ -142,8 +170,7 @@ public final class DescribeTopicPartitionsApi implements Handler {
                 new DescribeTopicPartitionsResponseTopic()
                         .setName(topic.name())
                         .setTopicId(topic.id())
-                        .setIsInternal(Topic.isInternal(topic.name()))
-                        .setTopicAuthorizedOperations(AuthorizedOperations.OF_TOPIC);
+                        .setIsInternal(Topic.isInternal(topic.name()));
         partitions.forEach(partition -> response.partitions().add(partition(partition)));
         return response;
     }

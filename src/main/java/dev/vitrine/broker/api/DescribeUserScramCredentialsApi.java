@@ -1,8 +1,11 @@
 package dev.vitrine.broker.api;
 
+import dev.vitrine.security.ScramUsers;
+
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData.UserName;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -10,12 +13,18 @@ import org.apache.kafka.common.protocol.Errors;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// DescribeUserScramCredentials (KIP-554): the users that can log in with a password. There are
-/// none, since no user can be created.
+/// DescribeUserScramCredentials (KIP-554): the users that can log in with SCRAM, with their
+/// mechanisms and iterations.
 ///
-/// - Null or an empty list means all users: the answer is an empty list.
+/// - Null or an empty list means all users.
 /// - For a named user: RESOURCE_NOT_FOUND, or DUPLICATE_RESOURCE if it occurs twice.
 public final class DescribeUserScramCredentialsApi implements Handler {
+    private final ScramUsers users;
+
+    DescribeUserScramCredentialsApi(ScramUsers users) {
+        this.users = users;
+    }
+
     @Override
     public ApiSupport support() {
         return ApiSupport.real(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, 0);
@@ -31,10 +40,28 @@ public final class DescribeUserScramCredentialsApi implements Handler {
                 timesNamed.merge(user.name(), 1, Integer::sum);
             }
         }
+        if (timesNamed.isEmpty()) {
+            users.names().forEach(user -> timesNamed.put(user, 1));
+        }
         DescribeUserScramCredentialsResponseData body =
                 new DescribeUserScramCredentialsResponseData();
-        timesNamed.forEach((user, times) -> body.results().add(rejected(user, times)));
+        timesNamed.forEach((user, times) -> body.results().add(described(user, times)));
         call.reply(body);
+    }
+
+    private DescribeUserScramCredentialsResult described(String user, int timesNamed) {
+        if (timesNamed > 1 || users.of(user).isEmpty()) {
+            return rejected(user, timesNamed);
+        }
+        var result = new DescribeUserScramCredentialsResult().setUser(user);
+        users.of(user)
+                .forEach((scram, keys) ->
+                        result.credentialInfos()
+                                .add(
+                                        new CredentialInfo()
+                                                .setMechanism(scram.code())
+                                                .setIterations(keys.iterations())));
+        return result;
     }
 
     private static DescribeUserScramCredentialsResult rejected(String user, int timesNamed) {

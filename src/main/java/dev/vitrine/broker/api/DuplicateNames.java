@@ -11,13 +11,13 @@ import java.util.TreeMap;
 /// time that Kafka's classes need to build or read an answer grows with the cube of the number of
 /// topics with the same name, on the broker and on the client: some thousands take minutes. Entries
 /// above the limit are left out.
-final class DuplicateNames {
+public final class DuplicateNames {
     static final int MAX = 500;
 
     private final TreeMap<String, Integer> byName = new TreeMap<>();
 
     /// Whether the answer may contain this name once more.
-    boolean admit(@Nullable String name) {
+    public boolean admit(@Nullable String name) {
         return byName.merge(name == null ? "" : name, 1, Integer::sum) <= MAX;
     }
 }

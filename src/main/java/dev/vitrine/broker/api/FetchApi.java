@@ -10,6 +10,7 @@ import dev.vitrine.replica.Replicas;
 import dev.vitrine.wire.RequestSummary;
 
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.resource.ResourceType;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -169,8 +171,17 @@ public final class FetchApi implements Handler {
         }
 
         private Errors checkExists(FetchScope.RequestedPartition requested) {
+            if (parameters.fromFollower()
+                    && !call.rights().checkOnCluster(AclOperation.CLUSTER_ACTION)) {
+                return Errors.TOPIC_AUTHORIZATION_FAILED;
+            }
             if (scope.byId() && requested.topic().isEmpty()) {
                 return Errors.UNKNOWN_TOPIC_ID;
+            }
+            if (!parameters.fromFollower()
+                    && !call.rights()
+                            .check(AclOperation.READ, ResourceType.TOPIC, requested.topic())) {
+                return Errors.TOPIC_AUTHORIZATION_FAILED;
             }
             return metadata.image()
                             .partition(requested.topic(), requested.asked().partition())

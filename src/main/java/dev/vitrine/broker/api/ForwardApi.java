@@ -1,8 +1,8 @@
 package dev.vitrine.broker.api;
 
 /// An API of the controller on a broker: the broker forwards the request to the active controller
-/// and returns its answer, both unchanged. Kafka wraps such requests in an Envelope (KIP-590),
-/// which the client does not see.
+/// and returns its answer, both unchanged. With an authorizer it wraps them in an Envelope
+/// (KIP-590), which the client does not see.
 ///
 /// If no controller answers in time, the broker closes the connection, so that the client tries
 /// again.
@@ -22,10 +22,18 @@ public final class ForwardApi implements Handler {
     }
 
     @Override
+    public boolean forwards() {
+        return true;
+    }
+
+    @Override
     public void handle(ApiRequest call) {
-        controller.ask(
-                support.api(),
-                call.version(),
+        if (AclMessages.isMalformed(call.request().body())) {
+            call.closeConnection();
+            return;
+        }
+        controller.forward(
+                call,
                 call.request().body(),
                 response -> {
                     if (response == null) {

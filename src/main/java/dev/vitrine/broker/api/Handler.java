@@ -20,6 +20,11 @@ public interface Handler {
         return RequestSummary.about(request, nameOf);
     }
 
+    /// Whether it passes requests on to the controller, which checks their rights.
+    default boolean forwards() {
+        return false;
+    }
+
     /// Answers a request exactly once, now or later. Called only with versions in [#support].
     void handle(ApiRequest call);
 }

@@ -3,8 +3,10 @@ package dev.vitrine.broker.api;
 import dev.vitrine.controller.BrokerRegistration;
 import dev.vitrine.controller.PartitionRegistration;
 import dev.vitrine.controller.TopicImage;
+import dev.vitrine.security.Rights;
 
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -15,11 +17,11 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopicCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -37,6 +39,8 @@ import java.util.TreeSet;
 ///   REPLICA_NOT_AVAILABLE.
 /// - The controller in the answer is a random living broker, because every broker forwards
 ///   requests.
+/// - A topic that the client may not describe, or would create and may not, is
+///   TOPIC_AUTHORIZATION_FAILED. A list of all topics leaves it out.
 public final class MetadataApi implements Handler {
     private final MetadataView metadata;
     private final TopicCreation creation;
@@ -75,7 +79,7 @@ public final class MetadataApi implements Handler {
                                     .setRack(MetadataView.rack(broker)));
         }
         if (request.includeClusterAuthorizedOperations()) {
-            body.setClusterAuthorizedOperations(AuthorizedOperations.OF_CLUSTER);
+            body.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(call.rights()));
         }
         DuplicateNames duplicateNames = new DuplicateNames();
         List<MetadataResponseTopic> topics =
@@ -123,42 +127,85 @@ public final class MetadataApi implements Handler {
             ApiRequest call,
             MetadataRequestData request,
             @Nullable List<MetadataRequestTopic> asked) {
-        List<MetadataResponseTopic> unknownIds = new ArrayList<>();
-        NavigableSet<String> names = new TreeSet<>();
-        if (asked == null) {
-            names.addAll(metadata.image().topicNames());
-        } else if (asked.stream().anyMatch(MetadataApi::hasId)) {
-            asked.stream()
-                    .filter(MetadataApi::hasId)
-                    .map(MetadataRequestTopic::topicId)
-                    .distinct()
-                    .forEach(id ->
-                            metadata.image()
-                                    .topicName(id)
-                                    .ifPresentOrElse(
-                                            names::add, () -> unknownIds.add(unknown(id))));
-        } else {
-            asked.forEach(topic -> names.add(topic.name()));
-        }
+        Rights rights = call.rights();
         List<MetadataResponseTopic> topics = new ArrayList<>();
+        SortedSet<String> names = describable(rights, asked, topics);
+        List<MetadataResponseTopic> described = new ArrayList<>();
         SortedSet<String> missing = new TreeSet<>();
+        boolean creates = request.allowAutoTopicCreation() && creation.isAllowed();
         for (String name : names) {
-            metadata.image()
-                    .topic(name)
-                    .ifPresentOrElse(
-                            topic -> topics.add(known(call.version(), topic)),
-                            () -> missing.add(name));
+            Optional<TopicImage> topic = metadata.image().topic(name);
+            if (topic.isPresent()) {
+                described.add(known(call.version(), topic.get()));
+            } else if (creates && !mayCreate(rights, name)) {
+                topics.add(denied().setName(name).setIsInternal(Topic.isInternal(name)));
+            } else {
+                missing.add(name);
+            }
         }
-        missing.forEach(name -> topics.add(missing(name)));
-        if (request.allowAutoTopicCreation() && creation.isAllowed()) {
+        missing.forEach(name -> described.add(missing(name)));
+        if (creates) {
             creation.create(missing.stream().filter(Topic::isValid).toList());
         }
         if (request.includeTopicAuthorizedOperations()) {
-            topics.forEach(
-                    topic -> topic.setTopicAuthorizedOperations(AuthorizedOperations.OF_TOPIC));
+            described.forEach(topic ->
+                    topic.setTopicAuthorizedOperations(
+                            AuthorizedOperations.ofTopic(rights, topic.name())));
         }
-        unknownIds.addAll(topics);
-        return unknownIds;
+        topics.addAll(described);
+        return topics;
+    }
+
+    /// The names of the requested topics that the client may describe.
+    ///
+    /// @param errors receives the others, and unknown ids
+    private SortedSet<String> describable(
+            Rights rights,
+            @Nullable List<MetadataRequestTopic> asked,
+            List<MetadataResponseTopic> errors) {
+        SortedSet<String> names = new TreeSet<>();
+        if (asked == null) {
+            names.addAll(metadata.image().topicNames());
+            names.removeIf(name -> !rights.has(AclOperation.DESCRIBE, ResourceType.TOPIC, name));
+        } else if (asked.stream().anyMatch(MetadataApi::hasId)) {
+            List<Uuid> ids =
+                    asked.stream()
+                            .filter(MetadataApi::hasId)
+                            .map(MetadataRequestTopic::topicId)
+                            .distinct()
+                            .toList();
+            for (Uuid id : ids) {
+                Optional<String> name = metadata.image().topicName(id);
+                if (name.isPresent() && mayDescribe(rights, name.get())) {
+                    names.add(name.get());
+                } else {
+                    errors.add(
+                            name.isEmpty() ? unknown(id) : denied().setName(null).setTopicId(id));
+                }
+            }
+        } else {
+            for (String name : asked.stream().map(MetadataRequestTopic::name).distinct().toList()) {
+                if (mayDescribe(rights, name)) {
+                    names.add(name);
+                } else {
+                    errors.add(denied().setName(name));
+                }
+            }
+        }
+        return names;
+    }
+
+    private static boolean mayDescribe(Rights rights, String topic) {
+        return rights.check(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    }
+
+    private static boolean mayCreate(Rights rights, String topic) {
+        return rights.hasOnCluster(AclOperation.CREATE)
+                || rights.check(AclOperation.CREATE, ResourceType.TOPIC, topic);
+    }
+
+    private static MetadataResponseTopic denied() {
+        return new MetadataResponseTopic().setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
     }
 
     private static MetadataResponseTopic unknown(Uuid id) {

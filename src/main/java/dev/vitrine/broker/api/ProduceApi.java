@@ -5,8 +5,10 @@ import dev.vitrine.env.Storage;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.ProduceResult;
 import dev.vitrine.replica.Replicas;
+import dev.vitrine.security.Rights;
 
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.internals.Topic;
@@ -25,6 +27,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
@@ -87,7 +90,7 @@ public final class ProduceApi implements Handler {
         ProduceRequestData request = call.body(ProduceRequestData.class);
         Answer answer = new Answer(call, request.acks());
         try {
-            if (isTransactional(request) && request.transactionalId() == null) {
+            if (isTransactional(request) && !mayUse(call, request.transactionalId())) {
                 rejectAll(answer, request, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null);
                 return;
             }
@@ -106,6 +109,12 @@ public final class ProduceApi implements Handler {
             appendAll(call, request, answer);
         }
         answer.arrived();
+    }
+
+    private static boolean mayUse(ApiRequest call, @Nullable String transactionalId) {
+        return transactionalId != null
+                && call.rights()
+                        .check(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, transactionalId);
     }
 
     private void appendAll(ApiRequest call, ProduceRequestData request, Answer answer) {
@@ -147,7 +156,7 @@ public final class ProduceApi implements Handler {
 
     /// Checks whether a partition's records can be appended at all.
     private void validate(ApiRequest call, Slot slot, PartitionProduceData data) {
-        Errors error = checkExists(slot, data.index());
+        Errors error = checkExists(call.rights(), slot, data.index());
         if (error == Errors.NONE) {
             error = checkFormat(call.version(), data);
         }
@@ -158,9 +167,12 @@ public final class ProduceApi implements Handler {
         slot.records = firstBatch((MemoryRecords) data.records());
     }
 
-    private Errors checkExists(Slot slot, int index) {
+    private Errors checkExists(Rights rights, Slot slot, int index) {
         if (slot.byId && slot.topic.isEmpty()) {
             return Errors.UNKNOWN_TOPIC_ID;
+        }
+        if (!rights.check(AclOperation.WRITE, ResourceType.TOPIC, slot.topic)) {
+            return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
         return metadata.image().partition(slot.topic, index).isPresent()
                 ? Errors.NONE

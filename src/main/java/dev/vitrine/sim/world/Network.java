@@ -2,6 +2,7 @@ package dev.vitrine.sim.world;
 
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Peer;
+import dev.vitrine.env.PortKind;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
@@ -190,7 +191,8 @@ public final class Network {
         accepted.join(socket);
         socket.join(accepted);
         lastPort = lastPort >= 60_000 ? 40_000 : lastPort + 1;
-        accepted.becomePeerOf(new Peer.Inbound(listener, "127.0.0.1:" + lastPort));
+        PortKind port = socket.machine().end().isClient() ? PortKind.PLAIN : PortKind.NODES;
+        accepted.becomePeerOf(new Peer.Inbound(listener, "127.0.0.1:" + lastPort, port));
         transmit(accepted, new Packet.Accepted());
         accepted.becomeOpen();
     }

@@ -2,6 +2,7 @@ package dev.vitrine.sim.world;
 
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Peer;
+import dev.vitrine.env.PortKind;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
@@ -26,7 +27,7 @@ record PacketInfo(int apiKey, LinkEnd from, LinkEnd to, boolean toController, bo
     static PacketInfo of(ByteBuffer frame, SimSocket sender, LinkEnd to) {
         LinkEnd from = sender.machine().end();
         return switch (sender.peer()) {
-            case Peer.Inbound(Listener at, String _, boolean _) ->
+            case Peer.Inbound(Listener at, String _, PortKind _) ->
                     new PacketInfo(sender.servedApi(), from, to, at == Listener.CONTROLLER, true);
             case Peer.Outbound(int _, Listener at) ->
                     new PacketInfo(apiOf(frame), from, to, at == Listener.CONTROLLER, false);

@@ -2,6 +2,10 @@ package dev.vitrine.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.config.Settings;
+import dev.vitrine.security.Acls;
+import dev.vitrine.security.ScramUsers;
+
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
@@ -26,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 
 /// What admin clients ask for although a cluster has none of it, answered as Apache Kafka 4.4.0
 /// answered it.
@@ -36,9 +41,9 @@ final class AbsentFeaturesApisTest {
     private final OneBroker broker = new OneBroker();
 
     AbsentFeaturesApisTest() {
-        broker.serve(new DescribeAclsApi())
+        broker.serve(new DescribeAclsApi(Settings.ofBroker(Map.of()), new Acls()))
                 .serve(new DescribeClientQuotasApi())
-                .serve(new DescribeUserScramCredentialsApi())
+                .serve(new DescribeUserScramCredentialsApi(new ScramUsers()))
                 .serve(new DescribeProducersApi(broker.metadata, broker.replicas));
     }
 

@@ -17,7 +17,7 @@ final class Asked<T extends ApiMessage> implements ApiRequest.Answer {
 
     private Asked(Class<T> type, Frames.Request request) {
         this.type = type;
-        this.call = new ApiRequest(request, 1, "127.0.0.1:50000", this);
+        this.call = new ApiRequest(request, 1, "127.0.0.1:50000", Caller.ANONYMOUS, this);
     }
 
     static <T extends ApiMessage> Asked<T> of(

@@ -1,0 +1,14 @@
+package dev.vitrine.broker;
+
+import dev.vitrine.security.PlainUsers;
+
+import java.util.function.IntUnaryOperator;
+
+/// The brokers' listener for clients that log in.
+///
+/// @param ports gives the port of a broker on 127.0.0.1, which never changes
+
+public record SaslListener(IntUnaryOperator ports, PlainUsers users) {
+    /// Its name and its protocol in the settings.
+    static final String NAME = "SASL_PLAINTEXT";
+}

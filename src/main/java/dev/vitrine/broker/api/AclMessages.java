@@ -1,0 +1,73 @@
+package dev.vitrine.broker.api;
+
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
+import org.apache.kafka.common.message.DescribeAclsRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+/// What the requests about ACLs share.
+
+import java.util.stream.IntStream;
+
+final class AclMessages {
+    private AclMessages() {}
+
+    /// Whether a request has a type with the code 0, "unknown". Kafka then closes the connection.
+    static boolean isMalformed(ApiMessage request) {
+        return switch (request) {
+            case DescribeAclsRequestData it ->
+                    hasZero(
+                            it.resourceTypeFilter(),
+                            it.patternTypeFilter(),
+                            it.operation(),
+                            it.permissionType());
+            case CreateAclsRequestData create ->
+                    create.creations().stream()
+                            .anyMatch(it ->
+                                    hasZero(
+                                            it.resourceType(),
+                                            it.resourcePatternType(),
+                                            it.operation(),
+                                            it.permissionType()));
+            case DeleteAclsRequestData delete ->
+                    delete.filters().stream()
+                            .anyMatch(it ->
+                                    hasZero(
+                                            it.resourceTypeFilter(),
+                                            it.patternTypeFilter(),
+                                            it.operation(),
+                                            it.permissionType()));
+            default -> false;
+        };
+    }
+
+    private static boolean hasZero(int... codes) {
+        return IntStream.of(codes).anyMatch(code -> code == 0);
+    }
+
+    static ResourcePatternFilter resources(byte type, @Nullable String name, byte pattern) {
+        return new ResourcePatternFilter(
+                ResourceType.fromCode(type), name, PatternType.fromCode(pattern));
+    }
+
+    static AccessControlEntryFilter entries(
+            @Nullable String principal, @Nullable String host, byte operation, byte permission) {
+        return new AccessControlEntryFilter(
+                principal,
+                host,
+                AclOperation.fromCode(operation),
+                AclPermissionType.fromCode(permission));
+    }
+
+    static ApiException noAuthorizer() {
+        return Errors.SECURITY_DISABLED.exception("No Authorizer is configured.");
+    }
+}
