@@ -162,14 +162,14 @@ final class Connections implements ApiRequest.Answer {
                         ? handlersOf(connection.peer.listener()).get(ApiKeys.forId(head.apiKey()))
                         : null;
         if (handler == null) {
-            nameUnserved(id, connection, head, frame);
+            nameUnserved(id, connection, frame);
             reject(id, new Reason.ApiNotServed(head.apiKey()));
         } else if (handler.support().allows(head.version())) {
             accept(id, connection, Frames.decodeRequest(frame), handler);
         } else if (handler.support().api() == ApiKeys.API_VERSIONS) {
             answerTooNew(id, handler.support(), head);
         } else {
-            nameUnserved(id, connection, head, frame);
+            nameUnserved(id, connection, frame);
             reject(id, new Reason.VersionNotServed(handler.support().api().name, head.version()));
         }
     }
@@ -203,8 +203,8 @@ final class Connections implements ApiRequest.Answer {
     }
 
     /// An old client's first request may be one that is not served. Its header still has the name.
-    private void nameUnserved(long id, Connection connection, Frames.Head head, ByteBuffer frame) {
-        String clientId = ApiKeys.hasId(head.apiKey()) ? Frames.clientIdOf(frame) : "";
+    private void nameUnserved(long id, Connection connection, ByteBuffer frame) {
+        String clientId = Frames.isRequest(frame) ? Frames.clientIdOf(frame) : "";
         if (!connection.named && !clientId.isEmpty()) {
             name(id, connection, clientId, "");
         }

@@ -7,6 +7,7 @@ import dev.vitrine.run.ClusterSetup;
 
 import org.jspecify.annotations.Nullable;
 
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -78,6 +79,8 @@ final class ClusterOptions {
             description = "A Kafka setting for all brokers. You can repeat this option.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
+    @Mixin private LoginOptions login = new LoginOptions();
+
     /// The first of these options that the user gave.
     Optional<String> given() {
         Map<String, Boolean> all = new LinkedHashMap<>();
@@ -87,6 +90,7 @@ final class ClusterOptions {
         all.put("--racks", !racks.isEmpty());
         all.put("--config", config != null);
         all.put("--set", !settings.isEmpty());
+        login.addGiven(all);
         return all.keySet().stream().filter(all::get).findFirst();
     }
 
@@ -98,7 +102,7 @@ final class ClusterOptions {
         List<String> remarks = new ArrayList<>();
         ClusterSetup setup = read(remarks::add);
         ClusterConfig cluster = checked.apply(setup);
-        cluster.check();
+        LoginOptions.explain(cluster.check(), cluster.sasl().isPresent(), remarks::add);
         remarks.forEach(warn);
         for (String name : cluster.settingsWithoutEffect()) {
             warn.accept(name + " is a Kafka setting that has no effect in Vitrine");
@@ -119,10 +123,13 @@ final class ClusterOptions {
         file.remarks().forEach(warn);
         Map<String, String> all = new TreeMap<>(file.settings());
         all.putAll(set);
+        login.addSettings(all);
+        OptionalInt plainPort = port == null ? file.port() : OptionalInt.of(port);
         return new ClusterSetup(
                 brokers == null ? OptionalInt.empty() : OptionalInt.of(brokers),
-                port == null ? file.port() : OptionalInt.of(port),
+                plainPort,
                 second,
+                login.listener(file.sasl(), plainPort.orElse(ClusterSetup.DEFAULT_PORT)),
                 racks,
                 all,
                 file.skipped());

@@ -1,7 +1,11 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.env.SecondListener;
+import dev.vitrine.live.SaslConfig;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.security.LoginRules;
+import dev.vitrine.security.PlainUsers;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,15 +13,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// Chooses Vitrine's two listeners from those of a `server.properties`.
+/// Chooses Vitrine's listeners from those of a `server.properties`.
 ///
 /// The first plaintext listener that advertises this computer gives the port. The first one that
-/// advertises another host becomes the second listener.
+/// advertises another host becomes the second listener. The first one with SASL_PLAINTEXT is for
+/// logins.
 final class FileListeners {
     /// A host name or an IPv4 address.
     static final String HOST = "[A-Za-z0-9][\\w.-]{0,252}";
@@ -39,6 +47,10 @@ final class FileListeners {
 
     private static final int PORT_MAX = 65_535;
 
+    /// A user of Kafka's `PlainLoginModule`: `user_ann="secret"`.
+    private static final Pattern USER =
+            Pattern.compile("\\suser_([^\\s=]+)\\s*=\\s*(?:\"([^\"]*)\"|'([^']*)'|([^\\s;]+))");
+
     private record Entry(String name, String host, int port) {}
 
     private final String file;
@@ -47,6 +59,7 @@ final class FileListeners {
     private final Map<String, Entry> advertised;
     private final Optional<Entry> first;
     private final Optional<Entry> second;
+    private final Optional<Entry> sasl;
 
     /// @param file its name, for messages
     /// @throws CommandException with one sentence if an entry is no listener
@@ -72,6 +85,7 @@ final class FileListeners {
                         .findFirst();
         first = local.isPresent() || leadsHere.isPresent() ? local : foreign.stream().findFirst();
         second = leadsHere.or(() -> foreign.stream().filter(it -> !is(first, it)).findFirst());
+        sasl = all.values().stream().filter(it -> !isController(it) && takesLogins(it)).findFirst();
         all.values().forEach(this::explain);
     }
 
@@ -83,6 +97,33 @@ final class FileListeners {
         return second.map(it -> new SecondListener(hostOf(it), it.port()));
     }
 
+    Optional<SaslConfig> sasl() {
+        return sasl.map(
+                it -> new SaslConfig(it.port(), usersIn(values.getOrDefault(jaasOf(it), ""))));
+    }
+
+    /// Whether it has used a setting.
+    boolean reads(String name) {
+        return READS.contains(name) || sasl.filter(it -> jaasOf(it).equals(name)).isPresent();
+    }
+
+    private static String jaasOf(Entry listener) {
+        return "listener.name."
+                + listener.name().toLowerCase(Locale.ROOT)
+                + ".plain.sasl.jaas.config";
+    }
+
+    private static PlainUsers usersIn(String jaas) {
+        Map<String, String> passwords = new TreeMap<>();
+        Matcher user = USER.matcher(jaas);
+        while (user.find()) {
+            Stream.of(user.group(2), user.group(3), user.group(4))
+                    .filter(Objects::nonNull)
+                    .forEach(password -> passwords.put(user.group(1), password));
+        }
+        return new PlainUsers(passwords);
+    }
+
     /// What is skipped, in sentences without a full stop.
     List<String> remarks() {
         return remarks;
@@ -92,13 +133,13 @@ final class FileListeners {
         String name = "the listener " + listener.name();
         if (isController(listener)) {
             remarks.add(name + " is skipped, because Vitrine chooses the controllers' ports");
-        } else if (!isPlain(listener)) {
-            remarks.add(name + " is skipped, because Vitrine has no TLS and no SASL");
-        } else if (!is(first, listener) && !is(second, listener)) {
+        } else if (!isPlain(listener) && !takesLogins(listener)) {
+            remarks.add(name + " is skipped, because Vitrine has no TLS, Kerberos or OAuth");
+        } else if (!is(first, listener) && !is(second, listener) && !is(sasl, listener)) {
             remarks.add(
                     name
-                            + " is skipped, because Vitrine has one listener for this computer and"
-                            + " one for containers");
+                            + " is skipped, because Vitrine has one listener for this computer,"
+                            + " one for containers and one for logins");
         } else {
             Entry told = advertised.getOrDefault(listener.name(), listener);
             if (is(first, listener) && !isLocal(told.host())) {
@@ -132,15 +173,24 @@ final class FileListeners {
     }
 
     private boolean isPlain(Entry listener) {
+        return !protocolOf(listener).contains("SSL") && !protocolOf(listener).contains("SASL");
+    }
+
+    private boolean takesLogins(Entry listener) {
+        String enabled = values.get(BrokerSettings.SASL_ENABLED_MECHANISMS.name());
+        return protocolOf(listener).equals("SASL_PLAINTEXT")
+                && (enabled == null
+                        || items(enabled).stream().anyMatch(LoginRules.MECHANISMS::contains));
+    }
+
+    private String protocolOf(Entry listener) {
         String prefix = listener.name() + ":";
-        String protocol =
-                items(values.getOrDefault(PROTOCOLS, "")).stream()
-                        .map(item -> item.replace(" ", "").toUpperCase(Locale.ROOT))
-                        .filter(item -> item.startsWith(prefix))
-                        .map(item -> item.substring(prefix.length()))
-                        .findFirst()
-                        .orElse(listener.name());
-        return !protocol.contains("SSL") && !protocol.contains("SASL");
+        return items(values.getOrDefault(PROTOCOLS, "")).stream()
+                .map(item -> item.replace(" ", "").toUpperCase(Locale.ROOT))
+                .filter(item -> item.startsWith(prefix))
+                .map(item -> item.substring(prefix.length()))
+                .findFirst()
+                .orElse(listener.name());
     }
 
     /// Whether the host stands for all addresses of a computer.

@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
             "  console-share-consumer  Take records of a topic as a member of a share group.",
             "  share-groups          Show share groups, and reset their start offsets.",
             "  configs               Show and change settings.",
+            "  acls                  Show, add and remove the rights of users.",
             "  get-offsets           Show where logs begin and end.",
             "  reassign-partitions   Move partitions to other brokers.",
             "  leader-election       Elect the leaders of partitions.",

@@ -120,6 +120,9 @@ final class Serve implements Callable<Integer> {
             if (config.second().isPresent()) {
                 warn("clients in containers connect to " + cluster.secondBootstrap());
             }
+            if (config.sasl().isPresent()) {
+                warn("clients log in at " + cluster.loginBootstrap());
+            }
             cluster.awaitReady(READY_MAX);
             out.println("READY bootstrap=" + cluster.bootstrap());
             Thread.ofVirtual()

@@ -3,6 +3,7 @@ package dev.vitrine.cli;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Setting;
 import dev.vitrine.env.SecondListener;
+import dev.vitrine.live.SaslConfig;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// What Vitrine takes from Kafka's `server.properties`. It keeps no value of a setting that it
-/// skips, so passwords go nowhere.
+/// skips, and no password but those of the users of SASL/PLAIN.
 ///
 /// @param port of the first listener for clients; empty if Vitrine can serve none of them
 /// @param settings those that have an effect
@@ -25,13 +26,19 @@ import java.util.regex.Pattern;
 record ServerProperties(
         OptionalInt port,
         Optional<SecondListener> second,
+        Optional<SaslConfig> sasl,
         Map<String, String> settings,
         List<String> skipped,
         List<String> remarks) {
     /// Without a file.
     static final ServerProperties NONE =
             new ServerProperties(
-                    OptionalInt.empty(), Optional.empty(), Map.of(), List.of(), List.of());
+                    OptionalInt.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of(),
+                    List.of(),
+                    List.of());
 
     /// Any other key may be a part of a secret that was broken into lines, and is not printed.
     private static final Pattern NAME =
@@ -64,10 +71,11 @@ record ServerProperties(
         }
         Map<String, String> used = new TreeMap<>();
         Map<Skip, List<String>> skipped = new EnumMap<>(Skip.class);
+        FileListeners listeners = new FileListeners(file, values);
         int others = 0;
         for (Map.Entry<String, String> entry : values.entrySet()) {
             String name = entry.getKey();
-            if (FileListeners.READS.contains(name) || overridden.contains(name)) {
+            if (listeners.reads(name) || overridden.contains(name)) {
                 continue;
             }
             Optional<Skip> skip = skip(name);
@@ -79,7 +87,7 @@ record ServerProperties(
                 others++;
             }
         }
-        FileListeners listeners = new FileListeners(file, values);
+
         List<String> remarks = new ArrayList<>(listeners.remarks());
         skipped.forEach((skip, names) ->
                 remarks.add("skipped, because " + skip.why + ": " + String.join(", ", names)));
@@ -89,6 +97,7 @@ record ServerProperties(
         return new ServerProperties(
                 listeners.port(),
                 listeners.second(),
+                listeners.sasl(),
                 used,
                 skipped.values().stream().flatMap(List::stream).toList(),
                 remarks.stream().map(remark -> file + ": " + remark).toList());

@@ -1,5 +1,6 @@
 package dev.vitrine.controller;
 
+import dev.vitrine.config.Secrets;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
 import dev.vitrine.security.Acl;
@@ -57,7 +58,11 @@ public final class ImageEvents {
             case MetadataRecord.ConfigSet r ->
                     events.accept(
                             new Event.ConfigChanged(
-                                    node, atMs, r.resourceText(), r.key(), r.value()));
+                                    node,
+                                    atMs,
+                                    r.resourceText(),
+                                    r.key(),
+                                    Secrets.shown(r.key(), r.value())));
             case MetadataRecord.FeatureLevel r ->
                     events.accept(
                             new Event.FeatureLevelChanged(node, atMs, r.feature(), r.level()));

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 
+import dev.vitrine.config.Secrets;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
 import dev.vitrine.security.Acl;
@@ -311,7 +312,7 @@ public sealed interface MetadataRecord {
         public String text() {
             return value == null
                     ? key + " of " + resourceText() + " goes back to its default"
-                    : key + " of " + resourceText() + " is set to " + value;
+                    : key + " of " + resourceText() + " is set to " + Secrets.shown(key, value);
         }
 
         /// The resource, in words: `topic orders`.

@@ -259,7 +259,12 @@ public sealed interface Reason {
     record FrameMalformed(String detail) implements Reason {}
 
     /// A frame claims a length that is not allowed.
-    record FrameLengthInvalid(int bytes, int bytesMax) implements Reason {}
+    record FrameLengthInvalid(int bytes, int bytesMax) implements Reason {
+        /// Whether the length has the two bytes with which a TLS handshake begins.
+        public boolean beginsTls() {
+            return bytes >>> Short.SIZE == 0x1603;
+        }
+    }
 
     /// The other side does not read its answers.
     record AnswersUnread(int frames) implements Reason {}

@@ -30,6 +30,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Handles ConsumerGroupHeartbeat, and fences members that miss a deadline, like Kafka's
 /// `GroupMetadataManager.consumerGroup…`.
@@ -89,7 +90,7 @@ final class ConsumerGroups {
                 reply,
                 (error, message) ->
                         reply.accept(ConsumerGroupHeartbeat.Result.rejected(error, message)));
-        refreshRegexesIfDue(shard, request.groupId());
+        refreshRegexesIfDue(shard, request.groupId(), request.mayDescribe());
     }
 
     private Decision<ConsumerGroupHeartbeat.Result> joinOrUpdate(
@@ -351,8 +352,9 @@ final class ConsumerGroups {
     }
 
     /// Resolves a group's regular expressions if one of them is new, if there are new topics, or if
-    /// the last time is long ago.
-    private void refreshRegexesIfDue(Shard shard, String groupId) {
+    /// the last time is long ago. As in Kafka, they match what the member with this heartbeat may
+    /// describe.
+    private void refreshRegexesIfDue(Shard shard, String groupId, Predicate<String> mayDescribe) {
         decisions.submit(
                 shard,
                 groupId,
@@ -360,7 +362,7 @@ final class ConsumerGroups {
                     ConsumerGroup group = shard.consumer(groupId);
                     return group == null || !isRegexRefreshDue(group)
                             ? Decision.of(true)
-                            : refreshRegexes(shard, group);
+                            : refreshRegexes(shard, group, mayDescribe);
                 },
                 _ -> {},
                 (_, _) -> {});
@@ -378,17 +380,19 @@ final class ConsumerGroups {
                 || ageMs > config.regexRefreshIntervalMs();
     }
 
-    private Decision<Boolean> refreshRegexes(Shard shard, ConsumerGroup group) {
+    private Decision<Boolean> refreshRegexes(
+            Shard shard, ConsumerGroup group, Predicate<String> mayDescribe) {
         String groupId = group.groupId();
         List<GroupRecord> records = new ArrayList<>();
         SortedMap<String, ResolvedRegex> regexes = new TreeMap<>(group.regexes());
         boolean bump = false;
         SortedSet<String> subscribed = new TreeSet<>(group.regexSubscribers().keySet());
         for (var entry : TopicRegex.resolve(subscribed, catalog, env.clock().dateMs()).entrySet()) {
-            ResolvedRegex before = regexes.put(entry.getKey(), entry.getValue());
+            ResolvedRegex resolved = entry.getValue().only(mayDescribe);
+            ResolvedRegex before = regexes.put(entry.getKey(), resolved);
             SortedSet<String> topics = before == null ? new TreeSet<>() : before.topics();
-            bump |= !entry.getValue().topics().equals(topics);
-            records.add(new RegexStored(groupId, entry.getKey(), entry.getValue()));
+            bump |= !resolved.topics().equals(topics);
+            records.add(new RegexStored(groupId, entry.getKey(), resolved));
         }
         long hash = Subscriptions.hash(Subscriptions.of(group.members(), regexes), catalog);
         if (bump || hash != group.metadataHash()) {

@@ -1,6 +1,7 @@
 package dev.vitrine.lesson;
 
 import dev.vitrine.config.BrokerSettings;
+import dev.vitrine.config.Secrets;
 import dev.vitrine.config.Setting;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
@@ -330,6 +331,11 @@ public sealed interface Action {
     /// @param value null for the default
     record Configure(Owner owner, String setting, @Nullable String value)
             implements Administrative {
+        /// No password in a setting has an effect, so no action keeps one.
+        public Configure {
+            value = Secrets.shown(setting, value);
+        }
+
         /// Whether brokers restart for it.
         public boolean restartsBrokers() {
             Setting known = BrokerSettings.ALL.get(setting);

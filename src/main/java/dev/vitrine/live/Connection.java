@@ -9,6 +9,7 @@ import dev.vitrine.fault.Links;
 import dev.vitrine.fault.Route;
 import dev.vitrine.live.Gate.Conditions;
 import dev.vitrine.live.Gate.FrameInfo;
+import dev.vitrine.wire.FrameSecrets;
 import dev.vitrine.wire.Frames;
 
 import org.jspecify.annotations.Nullable;
@@ -281,7 +282,7 @@ final class Connection {
         int correlationId = -1;
         if (isAnswer && frame.remaining() >= Integer.BYTES) {
             correlationId = frame.getInt(at);
-        } else if (!isAnswer && frame.remaining() >= 2 * Integer.BYTES) {
+        } else if (!isAnswer && frame.remaining() >= 2 * Integer.BYTES && !isBareSasl(frame)) {
             api = frame.getShort(at);
             correlationId = frame.getInt(at + Integer.BYTES);
         }
@@ -293,6 +294,19 @@ final class Connection {
                 correlationId,
                 isAnswer,
                 frame.remaining());
+    }
+
+    private boolean isBareSasl(ByteBuffer frame) {
+        return isAtSaslPort() && !Frames.isRequest(frame);
+    }
+
+    boolean isAtSaslPort() {
+        return peer instanceof Peer.Inbound from && from.port() == PortKind.SASL;
+    }
+
+    /// Overwrites the secrets in a copy of the response to the newest request.
+    void hideSecrets(byte[] response) {
+        FrameSecrets.hideInResponse(response, servingApi, listener);
     }
 
     /// Removes the next received frame.
@@ -327,7 +341,7 @@ final class Connection {
     /// The client that waits here, from its first unread request; empty when there is none.
     String clientId() {
         ByteBuffer next = in.peek();
-        return next == null ? "" : Frames.clientIdOf(next);
+        return next == null || !Frames.isRequest(next) ? "" : Frames.clientIdOf(next);
     }
 
     /// Whether the node has received everything that will ever arrive.

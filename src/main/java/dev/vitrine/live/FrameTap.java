@@ -1,6 +1,7 @@
 package dev.vitrine.live;
 
 import dev.vitrine.live.CapturedBytes.Frame;
+import dev.vitrine.wire.FrameSecrets;
 import dev.vitrine.wire.Frames;
 
 import java.nio.ByteBuffer;
@@ -12,7 +13,8 @@ import java.util.function.Consumer;
 /// Keeps the newest requests and responses of a cluster's nodes as bytes. At first it is off.
 ///
 /// The node that receives a request keeps it and its response, so a request between nodes is kept
-/// once. Those of Vitrine's own observers are not kept. May be used from any thread.
+/// once. Those of Vitrine's own observers are not kept, and no password or proof is. May be used
+/// from any thread.
 final class FrameTap {
     /// The prefix of the client ids of Vitrine's own observers, which are not shown.
     private static final byte[] HIDDEN_PREFIX = "vitrine.".getBytes(StandardCharsets.UTF_8);
@@ -71,19 +73,22 @@ final class FrameTap {
     ///
     /// @return whether its response must be kept too
     boolean request(int node, long connection, long atMs, ByteBuffer frame) {
-        if (!on || frame.remaining() < CORRELATION_ID_AT + Integer.BYTES || isHidden(frame)) {
+        if (!on || !Frames.isRequest(frame) || isHidden(frame)) {
             return false;
         }
         int correlationId = frame.getInt(frame.position() + CORRELATION_ID_AT);
-        keep(node, connection, correlationId, false, atMs, frame);
+        keep(node, connection, correlationId, false, atMs, frame, FrameSecrets::hideInRequest);
         return true;
     }
 
     /// A node responded to a request that was kept.
-    void response(int node, long connection, long atMs, ByteBuffer frame) {
+    ///
+    /// @param hideSecrets changes the copy before anybody gets it
+    void response(
+            int node, long connection, long atMs, ByteBuffer frame, Consumer<byte[]> hideSecrets) {
         if (on && frame.remaining() >= Integer.BYTES) {
             int correlationId = frame.getInt(frame.position());
-            keep(node, connection, correlationId, true, atMs, frame);
+            keep(node, connection, correlationId, true, atMs, frame, hideSecrets);
         }
     }
 
@@ -107,9 +112,11 @@ final class FrameTap {
             int correlationId,
             boolean isAnswer,
             long atMs,
-            ByteBuffer frame) {
+            ByteBuffer frame,
+            Consumer<byte[]> hideSecrets) {
         byte[] copy = new byte[Math.min(RequestResponse.FRAME_BYTES_MAX, frame.remaining())];
         frame.get(frame.position(), copy);
+        hideSecrets.accept(copy);
         Frame kept =
                 new Frame(node, connection, correlationId, isAnswer, atMs, frame.remaining(), copy);
         synchronized (frames) {

@@ -6,6 +6,7 @@ import dev.vitrine.event.Event.Way;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.live.Gate.FrameInfo;
 import dev.vitrine.live.Gate.Held;
+import dev.vitrine.wire.FrameSecrets;
 
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
@@ -44,10 +45,20 @@ final class HeldFrameReporter {
                 if (connection.isHidden) {
                     return;
                 }
-                if (info.isAnswer()) {
-                    network.tap().response(nodeId, connection.id, clock.nowMs(), frame);
-                } else {
+                if (!info.isAnswer()) {
                     network.tap().request(nodeId, connection.id, clock.nowMs(), frame);
+                } else if (!connection.isAtSaslPort()) {
+                    // An answer at the SASL port may have no header. The others there were kept
+                    // when they were sent.
+                    network.tap()
+                            .response(
+                                    nodeId,
+                                    connection.id,
+                                    clock.nowMs(),
+                                    frame,
+                                    copy ->
+                                            FrameSecrets.hideInResponse(
+                                                    copy, info.apiKey(), connection.listener));
                 }
             }
 

@@ -1,6 +1,7 @@
 package dev.vitrine.live;
 
 import dev.vitrine.broker.NodeConfig;
+import dev.vitrine.config.Secrets;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Node;
 import dev.vitrine.env.StorageException;
@@ -372,7 +373,9 @@ final class LiveNode {
                             config.rack()));
             events.accept(
                     new Event.NodeConfigured(
-                            config.nodeId(), clock.nowMs(), config.settings().overrides()));
+                            config.nodeId(),
+                            clock.nowMs(),
+                            Secrets.shown(config.settings().overrides())));
             node = factory.create(config, environment(), events);
             // The recovery of the logs may have taken a while.
             clock.tick();

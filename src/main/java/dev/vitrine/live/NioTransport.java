@@ -164,7 +164,7 @@ final class NioTransport implements Transport {
             return;
         }
         if (connection.isTapped) {
-            network.tap().response(nodeId, id, clock.nowMs(), frame);
+            network.tap().response(nodeId, id, clock.nowMs(), frame, connection::hideSecrets);
         }
         connection.enqueue(frame);
         if (connection.out.count() > WRITE_QUEUE_FRAMES_MAX) {
@@ -378,7 +378,11 @@ final class NioTransport implements Transport {
                 connection.accept(chunk.flip());
             }
         } catch (FrameReader.Rejected e) {
-            rejectFrame(connection, e.why());
+            boolean needsSasl =
+                    connection.isAtSaslPort()
+                            && e.why() instanceof Reason.FrameLengthInvalid length
+                            && length.beginsTls();
+            rejectFrame(connection, needsSasl ? new Reason.TlsAtSaslPort() : e.why());
             return;
         } catch (IOException e) {
             // The other end has reset the connection.

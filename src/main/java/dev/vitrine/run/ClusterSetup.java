@@ -5,6 +5,7 @@ import dev.vitrine.lesson.Lesson.Clients;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.SaslConfig;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 /// @param brokers empty for three, or for as many as the stored data has
 /// @param port of broker 1; with 0 the system chooses; empty for the default
 /// @param second the listener for clients in containers
+/// @param sasl the listener for clients that log in
 /// @param racks of the brokers, in order
 /// @param settings Kafka's broker settings
 /// @param skipped the names of the settings in the user's file that are not used
@@ -29,6 +31,7 @@ public record ClusterSetup(
         OptionalInt brokers,
         OptionalInt port,
         Optional<SecondListener> second,
+        Optional<SaslConfig> sasl,
         List<String> racks,
         Map<String, String> settings,
         List<String> skipped) {
@@ -57,7 +60,8 @@ public record ClusterSetup(
     }
 
     private static ClusterSetup of(OptionalInt brokers, OptionalInt port) {
-        return new ClusterSetup(brokers, port, Optional.empty(), List.of(), Map.of(), List.of());
+        return new ClusterSetup(
+                brokers, port, Optional.empty(), Optional.empty(), List.of(), Map.of(), List.of());
     }
 
     public int firstPort() {
@@ -65,11 +69,18 @@ public record ClusterSetup(
     }
 
     public ClusterSetup withPort(int first) {
-        return new ClusterSetup(brokers, OptionalInt.of(first), second, racks, settings, skipped);
+        return new ClusterSetup(
+                brokers, OptionalInt.of(first), second, sasl, racks, settings, skipped);
     }
 
     public ClusterSetup withSecond(Optional<SecondListener> listener) {
-        return new ClusterSetup(brokers, port, listener, racks, settings, skipped);
+        return new ClusterSetup(brokers, port, listener, sasl, racks, settings, skipped);
+    }
+
+    /// With ports of the system's choice for logins, if it has that listener.
+    public ClusterSetup withAnySaslPort() {
+        Optional<SaslConfig> moved = sasl.map(it -> new SaslConfig(0, it.users()));
+        return new ClusterSetup(brokers, port, second, moved, racks, settings, skipped);
     }
 
     /// With small internal topics, unless the user has set their size.
@@ -77,7 +88,7 @@ public record ClusterSetup(
         Map<String, String> all = new TreeMap<>(settings);
         all.putIfAbsent("offsets.topic.num.partitions", INTERNAL_PARTITIONS);
         all.putIfAbsent("transaction.state.log.num.partitions", INTERNAL_PARTITIONS);
-        return new ClusterSetup(brokers, port, second, racks, all, skipped);
+        return new ClusterSetup(brokers, port, second, sasl, racks, all, skipped);
     }
 
     /// The brokers, without topics and clients.
@@ -98,6 +109,8 @@ public record ClusterSetup(
 
     /// Another cluster, on the ports of this one.
     public ClusterConfig putPortsInto(ClusterConfig config) {
-        return config.withBasePort(firstPort()).withSecondListener(second);
+        return config.withBasePort(firstPort())
+                .withSecondListener(second)
+                .withSasl(sasl.or(config::sasl));
     }
 }

@@ -1,14 +1,14 @@
 package dev.vitrine.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// The users of SASL/PLAIN. Brokers get them at their start, as Kafka's do from JAAS. No method
-// returns a password.
 
 import java.security.MessageDigest;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
+/// The users of SASL/PLAIN. Brokers get them at their start, as Kafka's do from JAAS. No method
+/// returns a password.
 public final class PlainUsers {
     public static final PlainUsers NONE = new PlainUsers(Collections.emptyMap());
 
@@ -17,6 +17,13 @@ public final class PlainUsers {
     /// @param passwords by the user's name
     public PlainUsers(Map<String, String> passwords) {
         this.passwords = new TreeMap<>(passwords);
+    }
+
+    /// These users and more, whose passwords win.
+    public PlainUsers with(Map<String, String> more) {
+        PlainUsers all = new PlainUsers(passwords);
+        all.passwords.putAll(more);
+        return all;
     }
 
     public boolean has(String user) {

@@ -93,6 +93,11 @@ public final class LessonOptions {
                     Options.of(
                             "describe alter all entity-default",
                             "entity-type entity-name topic broker group add-config delete-config");
+            case ACLS ->
+                    Options.of(
+                            "list add remove force cluster producer consumer idempotent",
+                            "topic group transactional-id resource-pattern-type operation principal"
+                                    + " allow-principal deny-principal");
             case GET_OFFSETS ->
                     Options.of("exclude-internal-topics", "topic partitions topic-partitions time");
             case REASSIGN_PARTITIONS -> Options.of("list", "");

@@ -85,7 +85,7 @@ public final class OutputReader {
             case LEADER_ELECTION, REASSIGN_PARTITIONS -> {
                 return partitionsIn(line);
             }
-            case CONSOLE_PRODUCER, PRODUCER_PERF_TEST -> {}
+            case ACLS, CONSOLE_PRODUCER, PRODUCER_PERF_TEST -> {}
         }
         return List.copyOf(row.found);
     }

@@ -16,6 +16,7 @@ public enum Tool {
     CONSOLE_SHARE_CONSUMER("consumer.ConsoleShareConsumer"),
     SHARE_GROUPS("consumer.group.ShareGroupCommand"),
     CONFIGS("ConfigCommand"),
+    ACLS("AclCommand"),
     GET_OFFSETS("GetOffsetShell"),
     REASSIGN_PARTITIONS("reassign.ReassignPartitionsCommand"),
     LEADER_ELECTION("LeaderElectionCommand"),
@@ -58,6 +59,7 @@ public enum Tool {
                         "share-groups --describe --all-groups",
                         "get-offsets --topic " + topic,
                         "configs --describe --entity-type topics --entity-name " + topic,
+                        "acls --list",
                         "leader-election --election-type preferred --all-topic-partitions",
                         "reassign-partitions --list",
                         "producer-perf-test --topic "

@@ -1,5 +1,6 @@
 package dev.vitrine.tools;
 
+import dev.vitrine.config.Secrets;
 import dev.vitrine.text.Message;
 
 import java.io.IOException;
@@ -64,6 +65,11 @@ public record ToolCommand(Tool tool, List<String> arguments) {
     public String text() {
         return Stream.concat(Stream.of(tool.script()), arguments.stream().map(Words::quote))
                 .collect(Collectors.joining(" "));
+    }
+
+    /// The line without passwords.
+    public String shownText() {
+        return new ToolCommand(tool, arguments.stream().map(Secrets::hiddenIn).toList()).text();
     }
 
     /// The value of an option, as in `--topic orders` or `--topic=orders`.

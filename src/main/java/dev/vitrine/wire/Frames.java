@@ -60,6 +60,15 @@ public final class Frames {
         return new Head(frame.getShort(at), frame.getShort(at + 2), frame.getInt(at + 4));
     }
 
+    /// Whether a frame begins like a request. A SASL message without a header does not: it has text
+    /// in place of the version. No part of such a frame may be shown.
+    public static boolean isRequest(ByteBuffer frame) {
+        int at = frame.position();
+        return frame.remaining() >= 8
+                && ApiKeys.hasId(frame.getShort(at))
+                && frame.getChar(at + 2) < ' ';
+    }
+
     /// The client id in a request, also in one that cannot be decoded; empty when it has none.
     public static String clientIdOf(ByteBuffer frame) {
         int lengthAt = frame.position() + CLIENT_ID_AT - Short.BYTES;

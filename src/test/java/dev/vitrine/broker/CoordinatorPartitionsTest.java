@@ -280,7 +280,8 @@ final class CoordinatorPartitionsTest {
                         Collections.emptySortedSet(),
                         "client",
                         "/127.0.0.1",
-                        true),
+                        true,
+                        _ -> true),
                 joined -> assertThat(joined.error()).isEqualTo(Errors.NONE));
         assertThat(offsets.onTime()).isEqualTo(nowMs + 1_000);
         minInSyncReplicas = 2;

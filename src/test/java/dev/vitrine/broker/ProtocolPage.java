@@ -48,6 +48,15 @@ final class ProtocolPage {
         - *Absent*: Vitrine does not advertise the API, and closes the connection of a client that uses it. Kafka
           does the same with an unknown API.
 
+        Three features stay out:
+
+        - **TLS.** The brokers listen on loopback addresses only. Every client would need a certificate to trust, and the
+          requests inside TLS are the same. [Logins and ACLs](LOGIN.md) work without it.
+        - **Streams groups** (KIP-1071). They need a task assignor and topologies in the brokers. Kafka Streams uses classic
+          groups by default, and runs here with them.
+        - **Changing voters** (KIP-853). Vitrine's quorum has the voters that it starts with, and no snapshots for a new one.
+          Clients notice no difference, and brokers can be added.
+
         The page is generated from the handlers of a node, like the answer to `ApiVersions`:
         `mvn test -Dtest=ProtocolPageTest -Dprotocol=write`.
 

@@ -52,7 +52,8 @@ final class KafkaTest {
         PrintWriter err = new PrintWriter(error, true);
 
         assertThat(VitrineCommand.run(out, err, "kafka", "--help")).isZero();
-        assertThat(VitrineCommand.run(out, err, "kafka", "acls", "--list")).isEqualTo(2);
+        assertThat(VitrineCommand.run(out, err, "kafka", "delegation-tokens", "--list"))
+                .isEqualTo(2);
         for (Tool tool : Tool.values()) {
             assertThat(help.toString()).contains("  " + tool.word() + "  ");
             assertThat(error.toString()).contains(tool.word());

@@ -125,6 +125,10 @@ public final class LiveCluster implements AutoCloseable {
         return new LiveCluster(config);
     }
 
+    static LiveCluster of(ClusterConfig config, Map<String, String> settings, EventHub hub) {
+        return new LiveCluster(config, settings, System::currentTimeMillis, hub);
+    }
+
     static LiveCluster ofRoles(List<Role> roles) {
         return new LiveCluster(ClusterConfig.ofRoles(roles));
     }
@@ -134,7 +138,7 @@ public final class LiveCluster implements AutoCloseable {
         return new Workload(cluster::bootstrap, cluster.clientClock(), hub);
     }
 
-    private Map<String, Object> client(Object... more) {
+    Map<String, Object> client(Object... more) {
         Map<String, Object> config = new TreeMap<>();
         config.put("bootstrap.servers", cluster.bootstrap());
         config.put("reconnect.backoff.ms", 20);

@@ -54,7 +54,8 @@ final class ConsumerClient {
                 new TreeSet<>(),
                 "app",
                 "/127.0.0.1",
-                true);
+                true,
+                _ -> true);
     }
 
     ConsumerGroupHeartbeat heartbeatRequest() {
@@ -75,7 +76,8 @@ final class ConsumerClient {
                 owned,
                 "app",
                 "/127.0.0.1",
-                true);
+                true,
+                _ -> true);
     }
 
     ConsumerGroupHeartbeat.Result join() {

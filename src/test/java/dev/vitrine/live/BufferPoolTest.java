@@ -78,7 +78,7 @@ class BufferPoolTest {
         tap.turn(true);
         tap.open(kept::add);
         ByteBuffer frame = pool.borrow(BufferPool.POOLED_BYTES_MIN).put(0, (byte) 1);
-        tap.response(1, 1, 0, frame);
+        tap.response(1, 1, 0, frame, _ -> {});
         pool.release(frame);
         pool.borrow(BufferPool.POOLED_BYTES_MIN).put(0, (byte) 2);
         assertThat(((CapturedBytes.Frame) kept.getFirst()).bytes()[0]).isEqualTo((byte) 1);

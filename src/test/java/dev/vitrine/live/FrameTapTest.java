@@ -31,7 +31,7 @@ class FrameTapTest {
     void aRequestAndItsAnswerAreFoundTogether() {
         ByteBuffer asked = request(5, "app", 40);
         assertThat(tap.request(1, 7, 9, asked)).isTrue();
-        tap.response(1, 7, 9, ByteBuffer.allocate(6).putInt(0, 5));
+        tap.response(1, 7, 9, ByteBuffer.allocate(6).putInt(0, 5), _ -> {});
         assertThat(asked.remaining()).isEqualTo(40);
 
         RequestResponse found = tap.find(1, 7, 5);

@@ -5,11 +5,13 @@ import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.group.request.ConsumerGroupHeartbeat;
 
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicPartitions;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -57,7 +59,10 @@ public final class ConsumerGroupHeartbeatApi implements Handler {
                         owned(request.topicPartitions()),
                         call.clientId(),
                         call.host(),
-                        call.version() >= MEMBER_ID_REQUIRED_SINCE),
+                        call.version() >= MEMBER_ID_REQUIRED_SINCE,
+                        topic ->
+                                call.rights()
+                                        .has(AclOperation.DESCRIBE, ResourceType.TOPIC, topic)),
                 result ->
                         call.reply(
                                 new ConsumerGroupHeartbeatResponseData()

@@ -7,7 +7,9 @@ import dev.vitrine.share.SharePartitions;
 import dev.vitrine.share.state.ShareCoordinator;
 import dev.vitrine.share.state.SharePartitionKey;
 
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -66,6 +68,9 @@ public final class ShareApis {
         Optional<String> topic = metadata.image().topicName(key.topicId());
         if (topic.isEmpty()) {
             return Errors.UNKNOWN_TOPIC_ID;
+        }
+        if (!call.rights().check(AclOperation.READ, ResourceType.TOPIC, topic.get())) {
+            return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
         return metadata.topicOf(key).isPresent() ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The heartbeat of a member of the consumer protocol. It also joins the group, leaves it, and
 /// reports changes of the subscription and the owned partitions. Fields that did not change are
@@ -18,6 +19,7 @@ import java.util.TreeSet;
 /// @param rebalanceTimeoutMs -1 when it did not change
 /// @param owned the partitions that the member owns
 /// @param requiresMemberId whether the member must generate its own member id (version 1 and up)
+/// @param mayDescribe the topics that a regular expression can match for this member
 public record ConsumerGroupHeartbeat(
         String groupId,
         String memberId,
@@ -31,7 +33,8 @@ public record ConsumerGroupHeartbeat(
         @Nullable SortedSet<PartitionId> owned,
         String clientId,
         String clientHost,
-        boolean requiresMemberId) {
+        boolean requiresMemberId,
+        Predicate<String> mayDescribe) {
     /// A static member that leaves temporarily sends this epoch, and keeps it until it returns
     /// (KIP-848).
     public static final int STATIC_LEAVE_EPOCH = -2;

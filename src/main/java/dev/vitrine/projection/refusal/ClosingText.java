@@ -11,14 +11,12 @@ import java.util.stream.IntStream;
 
 /// Explains why a broker closed a connection, with the setting that would prevent it.
 final class ClosingText {
-    /// A TLS handshake begins with these two bytes.
-    private static final int TLS = 0x1603;
 
     private ClosingText() {}
 
     static Message of(Reason why) {
         return switch (why) {
-            case Reason.FrameLengthInvalid(int bytes, int _) when bytes >>> Short.SIZE == TLS ->
+            case Reason.FrameLengthInvalid length when length.beginsTls() ->
                     Message.of("it speaks TLS, but the brokers need security.protocol=PLAINTEXT");
             case Reason.FrameLengthInvalid(int bytes, int _) when isText(bytes) ->
                     Message.of(

@@ -32,6 +32,15 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
                             "a client can't use the topic name %s; a name has only letters, digits,"
                                     + " dots, hyphens and underscores",
                             topics());
+            case ILLEGAL_SASL_STATE ->
+                    Message.of(
+                            "it uses SASL, but this port needs security.protocol=PLAINTEXT; --sasl"
+                                    + " opens a port for logins");
+            case SECURITY_DISABLED ->
+                    is(ApiKeys.DESCRIBE_ACLS)
+                            ? Message.EMPTY
+                            : Message.of(
+                                    "the brokers have no authorizer; start Vitrine with --acls");
             case TOPIC_DELETION_DISABLED ->
                     Message.of("the brokers have %s", setting(BrokerSettings.DELETE_TOPIC_ENABLE));
             case INVALID_TRANSACTION_TIMEOUT ->

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /// Runs the commands of a lesson on its cluster, and keeps their output until it is shown. Any
 /// thread may call.
@@ -52,9 +53,12 @@ public final class CommandRunner implements AutoCloseable {
                         .brokerPort();
     }
 
-    /// The ports of all brokers.
+    /// The ports of all brokers, with those for logins.
     public List<Integer> ports() {
-        return brokers().stream().map(NodeStatus::brokerPort).toList();
+        return Stream.concat(
+                        brokers().stream().map(NodeStatus::brokerPort),
+                        cluster.loginPorts().stream())
+                .toList();
     }
 
     private List<NodeStatus> brokers() {

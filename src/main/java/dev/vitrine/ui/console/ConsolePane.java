@@ -3,6 +3,7 @@ package dev.vitrine.ui.console;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.config.Secrets;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionLog;
@@ -270,7 +271,7 @@ public final class ConsolePane extends VBox implements AutoCloseable {
                     ToolCommand.parse(line).onlyAt(brokers.address(), brokers.ports());
             ToolProcess process = ToolProcess.start(command, true);
             running = new Running(run, command.tool(), process, new OutputReader(command));
-            print(ConsoleLine.typed("$ " + command.text()));
+            print(ConsoleLine.typed("$ " + command.shownText()));
             if (run.cluster().clock().isPaused()) {
                 print(ConsoleLine.note(say("Time is paused. The brokers answer when it goes on.")));
             }
@@ -278,10 +279,13 @@ public final class ConsolePane extends VBox implements AutoCloseable {
             print(
                     ConsoleLine.typed(
                             "$ "
-                                    + line.substring(
-                                            0,
-                                            Math.min(line.length(), OutputLines.LINE_CHARS_MAX))));
-            print(ConsoleLine.note(say(e.sentence())));
+                                    + Secrets.hiddenIn(
+                                            line.substring(
+                                                    0,
+                                                    Math.min(
+                                                            line.length(),
+                                                            OutputLines.LINE_CHARS_MAX)))));
+            print(ConsoleLine.note(Secrets.hiddenIn(say(e.sentence()))));
         }
         showPrompt();
     }
@@ -325,7 +329,12 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         }
         boolean hasEnded = now.process.ended().isDone();
         OutputLines.Taken said = now.process.output().take();
-        output.add(ConsoleLine.output(now.reader, said.dropped(), said.lines()));
+        // A tool may repeat an argument that it rejects. Records are shown as they are.
+        List<String> lines =
+                now.tool == Tool.CONSOLE_CONSUMER
+                        ? said.lines()
+                        : said.lines().stream().map(Secrets::hiddenIn).toList();
+        output.add(ConsoleLine.output(now.reader, said.dropped(), lines));
         if (hasEnded) {
             end(now);
         } else if (shownRun.get().filter(now.run::equals).isEmpty()) {

@@ -29,15 +29,16 @@ public final class ClusterChoice {
     /// @param asked a port in it overrides the stored one
     public ClusterChoice(ClusterSetup asked, WindowPreferences preferences) {
         this.preferences = preferences;
-        boolean takesStored = asked.port().isEmpty() && !hasKafkaPortForContainers(asked);
+        boolean takesStored = asked.port().isEmpty() && !hasKafkaPortForOthers(asked);
         setup =
                 takesStored && preferences.usesKafkaPort()
                         ? asked.withPort(ClusterSetup.KAFKA_PORT)
                         : asked;
     }
 
-    private static boolean hasKafkaPortForContainers(ClusterSetup setup) {
-        return setup.second().filter(it -> it.firstPort() == ClusterSetup.KAFKA_PORT).isPresent();
+    private static boolean hasKafkaPortForOthers(ClusterSetup setup) {
+        return setup.second().filter(it -> it.firstPort() == ClusterSetup.KAFKA_PORT).isPresent()
+                || setup.sasl().filter(it -> it.firstPort() == ClusterSetup.KAFKA_PORT).isPresent();
     }
 
     ClusterSetup setup() {
@@ -62,12 +63,13 @@ public final class ClusterChoice {
     PortOffer offer(Cluster running, boolean isLesson) {
         boolean offersKafkaPort =
                 running.nodes().getFirst().brokerPort() != ClusterSetup.KAFKA_PORT
-                        && !hasKafkaPortForContainers(setup);
+                        && !hasKafkaPortForOthers(setup);
         return new PortOffer(
                 offersKafkaPort,
                 offersKafkaPort && !isLesson,
                 setup.port().equals(OptionalInt.of(ClusterSetup.KAFKA_PORT)),
-                running.secondBootstrap());
+                running.secondBootstrap(),
+                running.loginBootstrap());
     }
 
     /// Tells the user what matters most about a cluster that has started.

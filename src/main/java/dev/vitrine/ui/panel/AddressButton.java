@@ -116,6 +116,9 @@ public final class AddressButton extends SplitMenuButton {
         if (!ports.forContainers().isEmpty()) {
             items.add(item(new CommandLines.Line(say("From a container"), ports.forContainers())));
         }
+        if (!ports.forLogins().isEmpty()) {
+            items.add(item(new CommandLines.Line(say("With a login (SASL)"), ports.forLogins())));
+        }
         if (!items.isEmpty()) {
             items.add(new SeparatorMenuItem());
         }

@@ -112,7 +112,10 @@ public final class Session implements AutoCloseable {
     private static Session onFreePorts(ClusterSetup asked, Function<ClusterSetup, Session> start) {
         ClusterSetup alone = asked.withSecond(Optional.empty());
         List<ClusterSetup> attempts =
-                Stream.of(asked, asked.withPort(0), alone, alone.withPort(0)).distinct().toList();
+                Stream.of(asked, asked.withPort(0), alone, alone.withPort(0))
+                        .flatMap(it -> Stream.of(it, it.withAnySaslPort()))
+                        .distinct()
+                        .toList();
         ClusterException first = null;
         for (ClusterSetup attempt : attempts) {
             try {
@@ -139,12 +142,19 @@ public final class Session implements AutoCloseable {
                                         + " second Vitrine.",
                                 taken.port())
                         : sentence(String.valueOf(failure.getMessage()));
-        hasOtherPorts = asked.port().isPresent() || asked.second().isPresent();
+        hasOtherPorts =
+                asked.port().isPresent() || asked.second().isPresent() || asked.sasl().isPresent();
         if (hasOtherPorts && failure instanceof PortInUseException) {
             remark = say("%s To use the port, end that program and start Vitrine again.", remark);
         }
         if (!used.second().equals(asked.second())) {
             remark = say("%s There is no listener for containers.", remark);
+        }
+        if (!used.sasl().equals(asked.sasl())) {
+            remark =
+                    say(
+                            "%s Clients log in at %s.",
+                            remark, cluster.loginBootstrap().replace(",", ", "));
         }
         if (used.firstPort() != asked.firstPort()) {
             remark =

@@ -49,6 +49,8 @@ class LimitsTest {
                         .filter(name -> !OF_INPUT.contains(name))
                         .collect(Collectors.toCollection(TreeSet::new));
 
+        limits.add("controller.AclDecisions.ACLS_MAX");
+        limits.add("controller.ScramDecisions.USERS_MAX");
         assertThat(Limits.all())
                 .extracting(Limits.Limit::constant)
                 .containsExactlyInAnyOrderElementsOf(limits);
