@@ -385,7 +385,7 @@
           <execution>
             <!-- Apache Kafka's own tools, for vitrine kafka and the console. They have classes in packages of
                  kafka-clients, so they are not on the module path: tools/ToolJars loads them. These are the jars
-                 that the nine tools use; all dependencies of kafka-tools would bring the server and Connect. -->
+                 that the tools use; all dependencies of kafka-tools would bring the server and Connect. -->
             <id>kafka-tools</id>
             <phase>generate-resources</phase>
             <goals><goal>copy</goal></goals>

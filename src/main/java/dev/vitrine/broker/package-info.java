@@ -11,5 +11,6 @@
 ///    leaders, through [Rpc].
 /// 5. [CoordinatorPartitions]: the logs behind the coordinators of groups and transactions, and
 ///    [MarkerSender] and [VerificationSender], which connect the partitions with transactions.
-/// 6. [QuorumApi], [QuorumCodec] and [QuorumPeers]: the quorum on the wire.
+/// 6. [ShareRole]: the parts for share groups.
+/// 7. [QuorumApi], [QuorumCodec] and [QuorumPeers]: the quorum on the wire.
 package dev.vitrine.broker;

@@ -1,6 +1,5 @@
 package dev.vitrine.group;
 
-import java.util.Set;
 import dev.vitrine.env.Clock;
 import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.group.assignor.SimpleAssignor;
@@ -21,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -3,6 +3,7 @@ package dev.vitrine.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.fault.Fault;
 
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -15,8 +16,16 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// Share groups with Kafka's own consumers and admin client.
 @Tag("slow")
@@ -95,6 +105,29 @@ class ShareGroupClientsTest {
             assertThat(kafka.admin.listGroups().all().get()).isEmpty();
             accept(kafka, 0);
         }
+    }
+
+    @Test
+    void aMemberThatMayNotReadLocksNothing() throws Exception {
+        Map<String, String> settings = new TreeMap<>(SETTINGS);
+        settings.put("authorizer.class.name", BrokerSettings.STANDARD_AUTHORIZER);
+        settings.put("allow.everyone.if.no.acl.found", "true");
+        try (LiveCluster kafka = LiveCluster.of(1, settings)) {
+            fill(kafka, 1);
+            allow(kafka, AclOperation.DESCRIBE);
+            try (var member = member(kafka)) {
+                assertThatThrownBy(() -> member.poll(LiveCluster.PATIENCE))
+                        .isInstanceOf(TopicAuthorizationException.class);
+            }
+            allow(kafka, AclOperation.READ);
+            accept(kafka, 0);
+        }
+    }
+
+    private static void allow(LiveCluster kafka, AclOperation operation) throws Exception {
+        var topic = new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL);
+        var entry = new AccessControlEntry("User:*", "*", operation, AclPermissionType.ALLOW);
+        kafka.everywhere(kafka.admin.createAcls(List.of(new AclBinding(topic, entry))).all());
     }
 
     private static void fill(LiveCluster kafka, int replicas) throws Exception {

@@ -153,13 +153,15 @@ class FeatureDecisionsTest {
         return null;
     }
 
-@Test void olderClusterGetsShareGroupsUnlessTheyWereDisabled() {
-ClusterImage image = new ClusterImage();
-var decisions = new FeatureDecisions(1, image, null);
-image.replay(0, new MetadataRecord.FeatureLevel("metadata.version", 33));
-assertThat(decisions.decideInitialLevels().records()).containsExactly(new MetadataRecord.FeatureLevel("share.version", 1));
+    @Test
+    void olderClusterGetsShareGroupsUnlessTheyWereDisabled() {
+        ClusterImage image = new ClusterImage();
+        var decisions = new FeatureDecisions(1, image, null);
+        image.replay(0, new MetadataRecord.FeatureLevel("metadata.version", 33));
+        assertThat(decisions.decideInitialLevels().records())
+                .containsExactly(new MetadataRecord.FeatureLevel("share.version", 1));
 
-image.replay(1, new MetadataRecord.FeatureLevel("share.version", 0));
-assertThat(decisions.decideInitialLevels().records()).isEmpty();
-}
+        image.replay(1, new MetadataRecord.FeatureLevel("share.version", 0));
+        assertThat(decisions.decideInitialLevels().records()).isEmpty();
+    }
 }
