@@ -65,6 +65,9 @@ final class Connections implements ApiRequest.Answer {
         /// Null unless it is at the SASL port.
         @Nullable LoginGate gate;
 
+/// Whether a fault has chosen an error for the newest request.
+boolean isFailed;
+
         Connection(Peer.Inbound peer) {
             this.peer = peer;
         }
@@ -199,8 +202,15 @@ final class Connections implements ApiRequest.Answer {
                 new ApiRequest(request, id, connection.peer.address(), connection.caller(), this);
         connection.call = call;
         env.transport().mute(id);
-        handler.handle(call);
-    }
+        String chosen = chosenError(connection, call);
+connection.isFailed = !chosen.isEmpty();
+if (connection.isFailed) { handler.fail(call, Errors.valueOf(chosen)); } else { handler.handle(call); }
+}
+
+private String chosenError(Connection connection, ApiRequest call) {
+ boolean isOfClient = connection.fromNode == Event.OUTSIDE && connection.peer.listener() == Listener.BROKER && !call.isOfObserver();
+ return isOfClient ? env.host().chosenError(call.request().api().id, call.clientId()) : "";
+}
 
     /// An old client's first request may be one that is not served. Its header still has the name.
     private void nameUnserved(long id, Connection connection, ByteBuffer frame) {
@@ -296,7 +306,7 @@ final class Connections implements ApiRequest.Answer {
                         bytes,
                         body == null ? 0 : RequestSummary.recordBytes(body),
                         body == null && error != Errors.NONE ? 0 : records(request, body),
-                        error.name()));
+                        error.name(), connection.isFailed && error != Errors.NONE));
     }
 
     private static int records(Frames.Request request, @Nullable ApiMessage response) {

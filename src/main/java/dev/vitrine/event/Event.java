@@ -811,7 +811,8 @@ public sealed interface Event {
     /// @param records how many there are, without markers; 0 in recordings of version 3. For
     ///   Produce how many it acknowledges; 0 up to version 8
     /// @param error Kafka's name of the first error in it, or `NONE`
-    record ResponseSent(
+/// @param injected whether a fault chose the error, and the request was not handled
+record ResponseSent(
             int node,
             long atMs,
             long connection,
@@ -821,9 +822,7 @@ public sealed interface Event {
             int correlationId,
             int bytes,
             int recordBytes,
-            int records,
-            String error)
-            implements Event {
+            int records, String error, boolean injected) implements Event {
         /// The `error` of an answer without one.
         public static final String NO_ERROR = "NONE";
 
@@ -844,10 +843,12 @@ public sealed interface Event {
                             api,
                             correlationId,
                             bytes,
-                            recordBytes,
-                            records,
-                            error);
-        }
+                            recordBytes, records, error, injected); }
+
+/// The answer to a request that was handled.
+public ResponseSent(int node, long atMs, long connection, int toNode, String clientId, String api, int correlationId, int bytes, int recordBytes, int records, String error) {
+ this(node, atMs, connection, toNode, clientId, api, correlationId, bytes, recordBytes, records, error, false);
+}
 
         /// One without records.
         public ResponseSent(

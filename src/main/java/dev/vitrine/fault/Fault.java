@@ -349,8 +349,52 @@ public sealed interface Fault {
         }
     }
 
-    /// Ends cuts, delays and drops between two ends, both ways; on all links when both ends are
-    /// [LinkEnd#ANY]. A fault that also affects other links stays.
+    /// Makes brokers answer requests of clients with a chosen error, instead of handling them. It
+    /// replaces an earlier one of the same route.
+    ///
+    /// @param route names an API, and leads from clients to the broker listener
+    /// @param error one of [ErrorNames#ALL]
+    /// @param times how many requests fail on all brokers together, or [#ALWAYS]; 0 ends the fault
+    record Fail(Route route, String error, int times) implements OfLinks {
+        public static final int ALWAYS = -1;
+        public static final int TIMES_MAX = 1_000;
+
+        /// Whether it ends by itself.
+        public boolean isCounted() {
+            return times > 0;
+        }
+
+        /// What ends it. A driver reports that after the last request has failed.
+        public Fail ended() {
+            return new Fail(route, error, 0);
+        }
+
+        @Override
+        public FaultDescription description(IntFunction<Message> names) {
+            String operands = route.link() + " " + error + (times == ALWAYS ? "" : " " + times);
+            Message requests = route.description(names);
+            return times == 0
+                    ? repairs(
+                            FaultVerb.FAIL,
+                            operands,
+                            Message.of("%s gets no further injected errors", requests),
+                            FaultDescription.LINKS_UNDONE)
+                    : lasts(
+                            FaultVerb.FAIL,
+                            operands,
+                            times == ALWAYS
+                                    ? Message.of("%s gets the injected error %s", requests, error)
+                                    : Message.of(
+                                            "%s gets the injected error %s, for %s"
+                                                    + " {request|requests}",
+                                            requests, error, times),
+                            ended(),
+                            FaultDescription.LINKS_UNDONE);
+        }
+    }
+
+    /// Ends cuts, delays, drops and chosen errors between two ends, both ways; on all links when
+    /// both ends are [LinkEnd#ANY]. A fault that also affects other links stays.
     record Heal(LinkEnd from, LinkEnd to) implements OfLinks {
         public static final Heal ALL = new Heal(LinkEnd.ANY, LinkEnd.ANY);
 

@@ -154,6 +154,28 @@ final class FaultReader {
         return new Fault.Delay(route(true), min, max);
     }
 
+    Fault fail() {
+        List<String> words = List.of(String.join(" ", parts).split("\\s*->\\s*|\\s+"));
+        if (words.size() < 4 || words.size() > 5 || parts.getFirst().contains("->")) {
+            expect(
+                    -1,
+                    "an API, a link, an error, and perhaps how often: " + FaultVerb.FAIL.example());
+        }
+        String api = RequestNames.nameOf(words.get(0));
+        LinkEnd from = LinkEnd.parse(words.get(1));
+        LinkEnd to = LinkEnd.parse(words.get(2));
+        if (!from.isClient() || to.isClient()) {
+            throw new FaultSyntaxException(
+                    "fail takes a link from clients to brokers: clients->2, or checkout->any");
+        }
+        String error = ErrorNames.nameOf(words.get(3));
+        int times =
+                words.size() == 4
+                        ? Fault.Fail.ALWAYS
+                        : (int) number(words.get(4), 0, Fault.Fail.TIMES_MAX);
+        return new Fault.Fail(new Route(api, from, to, false), error, times);
+    }
+
     Route route(boolean needed) {
         if (parts.isEmpty() && !needed) {
             return Route.ALL;

@@ -83,6 +83,11 @@ public enum FaultVerb {
             "Frames are lost, and their connections break.",
             Operands.ROUTE,
             words -> new Fault.Drop(words.route(true))),
+    FAIL(
+            "fail PRODUCE clients->2 NOT_ENOUGH_REPLICAS 3",
+            "The next 3 requests get this error.",
+            Operands.ROUTE_AND_ERROR,
+            FaultReader::fail),
     HEAL(
             "heal 1 3",
             "Ends cuts, delays and drops between two brokers.",
@@ -123,14 +128,16 @@ public enum FaultVerb {
         /// `2->1`, `FETCH 2->1 controller`, or the number of a frame
         ROUTE,
         /// `FETCH 2->1 50..300`, or the number of a frame and a time
-        ROUTE_AND_TIME;
+        ROUTE_AND_TIME,
+        /// `PRODUCE clients->2 NOT_ENOUGH_REPLICAS 3`
+        ROUTE_AND_ERROR;
 
         public boolean endWithTime() {
             return this == NODE_AND_TIME || this == ROUTE_AND_TIME;
         }
 
         public boolean mayNameApi() {
-            return this == ROUTE || this == ROUTE_AND_TIME;
+            return this == ROUTE || this == ROUTE_AND_TIME || this == ROUTE_AND_ERROR;
         }
 
         public boolean mayNameClient() {

@@ -13,11 +13,16 @@ public record Links(
         List<Fault.Cut> cuts,
         List<Fault.Hold> holds,
         List<Fault.Delay> delays,
-        List<Fault.Drop> drops) {
-    public static final Links CLEAR = new Links(List.of(), List.of(), List.of(), List.of());
+        List<Fault.Drop> drops,
+        List<Failing> fails) {
+    public static final Links CLEAR =
+            new Links(List.of(), List.of(), List.of(), List.of(), List.of());
 
     /// How many faults of each kind can be in effect.
     public static final int FAULTS_MAX = 1_000;
+
+    /// A chosen error, and how many requests have got it if it is counted.
+    public record Failing(Fault.Fail fault, int used) {}
 
     /// Whether frames pass at once, apart from cuts.
     public boolean letAllPass() {
@@ -30,6 +35,7 @@ public record Links(
         all.addAll(holds);
         all.addAll(delays);
         all.addAll(drops);
+        fails.forEach(each -> all.add(each.fault()));
         return List.copyOf(all);
     }
 
@@ -42,6 +48,7 @@ public record Links(
             case Fault.Hold hold -> with(hold);
             case Fault.Delay delay -> with(delay);
             case Fault.Drop drop -> with(drop);
+            case Fault.Fail fail -> with(fail);
             case Fault.Heal heal -> with(heal);
             case Fault.Release release -> with(release);
         };
@@ -49,12 +56,12 @@ public record Links(
 
     /// @throws IllegalStateException with one sentence when there are too many
     public Links with(Fault.Cut cut) {
-        return new Links(added(cuts, cut), holds, delays, drops);
+        return new Links(added(cuts, cut), holds, delays, drops, fails);
     }
 
     /// @throws IllegalStateException with one sentence when there are too many
     public Links with(Fault.Hold hold) {
-        return new Links(cuts, added(holds, hold), delays, drops);
+        return new Links(cuts, added(holds, hold), delays, drops, fails);
     }
 
     /// Replaces a delay of the same route.
@@ -62,15 +69,45 @@ public record Links(
     /// @throws IllegalStateException with one sentence when there are too many
     public Links with(Fault.Delay delay) {
         List<Fault.Delay> others = without(delays, each -> each.route().equals(delay.route()));
-        return new Links(cuts, holds, delay.msMax() == 0 ? others : added(others, delay), drops);
+        return new Links(
+                cuts, holds, delay.msMax() == 0 ? others : added(others, delay), drops, fails);
     }
 
     /// @throws IllegalStateException with one sentence when there are too many
     public Links with(Fault.Drop drop) {
-        return new Links(cuts, holds, delays, added(drops, drop));
+        return new Links(cuts, holds, delays, added(drops, drop), fails);
     }
 
-    /// Without the cuts, delays and drops that a repair ends.
+    /// Replaces a chosen error of the same route.
+    ///
+    /// @throws IllegalStateException with one sentence when there are too many
+    public Links with(Fault.Fail fail) {
+        List<Failing> others = without(fails, each -> each.fault().route().equals(fail.route()));
+        return new Links(
+                cuts,
+                holds,
+                delays,
+                drops,
+                fail.times() == 0 ? others : added(others, new Failing(fail, 0)));
+    }
+
+    /// Counts a request that got a chosen error. The last one ends the fault.
+    public Links afterFailure(Fault.Fail fail) {
+        if (!fail.isCounted()) {
+            return this;
+        }
+        List<Failing> counted =
+                fails.stream()
+                        .map(each ->
+                                each.fault().equals(fail)
+                                        ? new Failing(fail, each.used() + 1)
+                                        : each)
+                        .filter(each -> each.used() != each.fault().times())
+                        .toList();
+        return new Links(cuts, holds, delays, drops, counted);
+    }
+
+    /// Without the cuts, delays, drops and chosen errors that a repair ends.
     public Links with(Fault.Heal heal) {
         Route there = Route.of(heal.from(), heal.to());
         Route back = Route.of(heal.to(), heal.from());
@@ -83,7 +120,8 @@ public record Links(
                 without(cuts, each -> isHealed.test(Route.of(each.from(), each.to()))),
                 holds,
                 without(delays, each -> isHealed.test(each.route())),
-                without(drops, each -> isHealed.test(each.route())));
+                without(drops, each -> isHealed.test(each.route())),
+                without(fails, each -> isHealed.test(each.fault().route())));
     }
 
     /// Without the hold of this route; when there is none, without those of parts of the route.
@@ -97,7 +135,8 @@ public record Links(
                                 ? just::equals
                                 : each -> release.route().includes(each.route())),
                 delays,
-                drops);
+                drops,
+                fails);
     }
 
     /// A fault that a repair cannot end, because the fault also affects other links; empty when the
@@ -113,7 +152,10 @@ public record Links(
                         cuts.stream()
                                 .filter(each -> isThere.test(Route.of(each.from(), each.to()))),
                         delays.stream().filter(each -> isThere.test(each.route())),
-                        drops.stream().filter(each -> isThere.test(each.route())))
+                        drops.stream().filter(each -> isThere.test(each.route())),
+                        fails.stream()
+                                .map(Failing::fault)
+                                .filter(each -> isThere.test(each.route())))
                 .flatMap(faults -> faults)
                 .map(Fault.class::cast)
                 .findFirst();
@@ -182,6 +224,16 @@ public record Links(
         for (Fault.Drop drop : drops) {
             if (drop.route().covers(apiKey, from, to, atController)) {
                 return drop;
+            }
+        }
+        return null;
+    }
+
+    /// The newest chosen error for a request to a broker; null when there is none.
+    public Fault.@Nullable Fail fail(int apiKey, LinkEnd from, LinkEnd to) {
+        for (Failing each : fails.reversed()) {
+            if (each.fault().route().covers(apiKey, from, to, false)) {
+                return each.fault();
             }
         }
         return null;

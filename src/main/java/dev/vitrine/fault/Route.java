@@ -28,6 +28,21 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController) 
         return new Route("", from, to, false);
     }
 
+    /// The routes by which a chosen error can name a client's request to a broker.
+    ///
+    /// @param api in any spelling; no route has an API that Kafka does not know
+    public static List<Route> ofRequest(String api, LinkEnd client, int broker) {
+        List<Route> routes = new ArrayList<>();
+        if (RequestNames.isApi(api)) {
+            for (LinkEnd from : List.of(client, LinkEnd.CLIENTS)) {
+                for (LinkEnd to : List.of(LinkEnd.of(broker), LinkEnd.ANY)) {
+                    routes.add(new Route(RequestNames.nameOf(api), from, to, false));
+                }
+            }
+        }
+        return routes;
+    }
+
     /// Whether it includes a frame of an API between two ends.
     ///
     /// @param apiKey the API key; -1 when it is not known

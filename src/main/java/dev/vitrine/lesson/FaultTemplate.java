@@ -72,7 +72,8 @@ public final class FaultTemplate {
                 parts.add(new Part.Word(word));
                 FaultVerb verb = FaultVerb.of(word);
                 operands = verb == null ? Operands.NODE : verb.operands();
-            } else if (operands.endWithTime() && end == text.length()) {
+            } else if ((operands.endWithTime() && end == text.length())
+                    || (operands == Operands.ROUTE_AND_ERROR && hasWholeRoute(parts))) {
                 parts.add(new Part.Word(word));
             } else if (operands.mayNameClient() && isClient(word, symbols)) {
                 parts.add(new Part.Client(word));
@@ -95,6 +96,13 @@ public final class FaultTemplate {
         FaultTemplate template = new FaultTemplate(text, List.copyOf(parts));
         template.check(source, from, symbols);
         return template;
+    }
+
+    /// Whether the verb, the API and both ends have been read, or an end after an arrow.
+    private static boolean hasWholeRoute(List<Part> parts) {
+        List<Part> words = parts.stream().filter(each -> !each.equals(new Part.Word(" "))).toList();
+        int arrow = words.indexOf(new Part.Word("->"));
+        return arrow < 0 ? words.size() >= 4 : arrow < words.size() - 1;
     }
 
     /// Whether an arrow follows, so that the part before this position is the end of a link.

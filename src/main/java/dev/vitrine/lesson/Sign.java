@@ -33,6 +33,7 @@ public enum Sign {
     COUNTDOWN("the clock on a follower, broker or member whose time runs out, or has run out"),
     BARRIER("a request or an answer that is held, cut or lost"),
     ANSWER("what a broker answered to a producer"),
+INJECTED("the note on a client that got an injected error in the last ten seconds"),
     ACKS("the copies that a producer waits for; shown only while a text refers to them"),
     TOLD_OFFSET("the offset that a producer knows for its last record"),
     KEPT("the records that a producer keeps until it has an answer"),

@@ -64,6 +64,7 @@ final class Injector {
             case Fault.Heal heal -> heal(heal);
             case Fault.Delay delay -> delay(delay);
             case Fault.Drop drop -> drop(drop);
+            case Fault.Fail fail -> fail(fail);
             case Fault.Hold hold -> hold(hold);
             case Fault.Release release -> release(release);
             case Fault.Deliver deliver -> deliver(deliver);
@@ -206,6 +207,22 @@ final class Injector {
         return change(links -> links.with(fault), fault);
     }
 
+    /// Its event must come before that of the first failed request, and before that of its end.
+    private CompletableFuture<Void> fail(Fault.Fail fault) {
+        check(fault.route());
+        int node = fault.route().to().node();
+        if (cluster.nodes().stream()
+                .anyMatch(each -> each.node() == node && !each.role().isBroker())) {
+            throw new ClusterException(
+                    "node " + node + " is not a broker: clients send it no requests");
+        }
+        network.atOnce(() -> {
+            changeLinks(links -> links.with(fault));
+            report(fault);
+        });
+        return CompletableFuture.completedFuture(null);
+    }
+
     private CompletableFuture<Void> hold(Fault.Hold fault) {
         check(fault.route());
         return change(links -> links.with(fault), fault);
@@ -217,12 +234,16 @@ final class Injector {
         return change(links -> links.with(fault), fault);
     }
 
-    private CompletableFuture<Void> change(UnaryOperator<Links> change, Fault fault) {
+    private void changeLinks(UnaryOperator<Links> change) {
         try {
             network.change(change);
         } catch (IllegalStateException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private CompletableFuture<Void> change(UnaryOperator<Links> change, Fault fault) {
+        changeLinks(change);
         List<CompletableFuture<Boolean>> nodes = new ArrayList<>();
         for (LiveNode run : ManagedNode.running(members.values())) {
             // A node that ends in the meantime has no links.
@@ -297,9 +318,10 @@ final class Injector {
             member(ofMachine.node()).add(ofMachine);
         }
         return CompletableFuture.allOf(nodes.toArray(CompletableFuture[]::new))
-                .thenRun(() ->
-                        events.accept(
-                                new Event.FaultInjected(
-                                        Event.OUTSIDE, clock.nowMs(), fault.text())));
+                .thenRun(() -> report(fault));
+    }
+
+    private void report(Fault fault) {
+        events.accept(new Event.FaultInjected(Event.OUTSIDE, clock.nowMs(), fault.text()));
     }
 }

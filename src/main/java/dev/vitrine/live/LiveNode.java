@@ -3,9 +3,11 @@ package dev.vitrine.live;
 import dev.vitrine.broker.NodeConfig;
 import dev.vitrine.config.Secrets;
 import dev.vitrine.env.Environment;
+import dev.vitrine.env.Host;
 import dev.vitrine.env.Node;
 import dev.vitrine.env.StorageException;
 import dev.vitrine.event.Event;
+import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.live.NodeStatus.State;
 
@@ -51,6 +53,7 @@ final class LiveNode {
 
     private final NodeConfig config;
     private final NodeFactory factory;
+    private final Network network;
     private final Ports ports;
     private final FileStorage storage;
     private final NodeClock clock;
@@ -90,6 +93,7 @@ final class LiveNode {
             Consumer<Event> events) {
         this.config = config;
         this.factory = factory;
+        this.network = network;
         this.ports = ports;
         this.storage = storage;
         this.clock = new NodeClock(pace, skewMs);
@@ -476,12 +480,28 @@ final class LiveNode {
                 transport,
                 storage,
                 new SplittableRandom(),
-                () -> {
-                    if (ending == null) {
-                        ending = Event.Ending.STOPPED;
-                    }
-                },
+                new NodeHost(),
                 transport.buffers);
+    }
+
+    private final class NodeHost implements Host {
+        @Override
+        public void stopped() {
+            if (ending == null) {
+                ending = Event.Ending.STOPPED;
+            }
+        }
+
+        @Override
+        public String chosenError(int apiKey, String clientId) {
+            return network.links().fails().isEmpty()
+                    ? ""
+                    : network.chosenError(apiKey, clientId, id(), this::report);
+        }
+
+        private void report(Fault end) {
+            events.accept(new Event.FaultInjected(Event.OUTSIDE, pace.nowMs(), end.text()));
+        }
     }
 
     private void end(@Nullable Node node, String detail) {

@@ -1,6 +1,7 @@
 package dev.vitrine.live;
 
 import dev.vitrine.env.Listener;
+import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
 
@@ -10,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /// What the nodes of one cluster know of their network: the ports of each node, which node uses a
@@ -91,6 +93,27 @@ final class Network {
         if (links.cuts().isEmpty()) {
             closeKept();
         }
+    }
+
+    /// Runs something while no node takes a chosen error.
+    synchronized void atOnce(Runnable changes) {
+        changes.run();
+    }
+
+    /// See [dev.vitrine.env.Host#chosenError].
+    ///
+    /// @param whenOver gets the repair if this was the fault's last request
+    synchronized String chosenError(
+            int apiKey, String clientId, int node, Consumer<Fault> whenOver) {
+        Fault.Fail fail = links.fail(apiKey, LinkEnd.ofClient(clientId), LinkEnd.of(node));
+        if (fail == null) {
+            return "";
+        }
+        links = links.afterFailure(fail);
+        if (!links.faults().contains(fail)) {
+            whenOver.accept(fail.ended());
+        }
+        return fail.error();
     }
 
     /// Keeps a closed socket open, since the other end behind a cut must not notice that it closed.

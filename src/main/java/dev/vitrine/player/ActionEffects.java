@@ -214,6 +214,8 @@ final class ActionEffects {
             case Fault.Restart(int node) -> isIn(node, NodeStatus.State.RUNNING);
             case Fault.Resume(int node) -> isIn(node, NodeStatus.State.RUNNING);
             case Fault.Pause(int node) -> isIn(node, NodeStatus.State.PAUSED);
+            // It may be over before anybody looks.
+            case Fault.Fail fail when fail.isCounted() -> Effect.INVISIBLE;
             case Fault.OfLinks links -> Effect.of(isInEffect(links));
             case Fault.OfMachine _ ->
                     cluster.faults().contains(fault) ? Effect.THERE : Effect.INVISIBLE;

@@ -163,7 +163,8 @@ final class ScriptedState {
             boolean isObstacle =
                     fault instanceof Fault.Cut
                             || fault instanceof Fault.Hold
-                            || fault instanceof Fault.Drop;
+                            || fault instanceof Fault.Drop
+                            || fault instanceof Fault.Fail;
             Fault end = fault.end();
             if (isObstacle && end != null && !links.faults().contains(fault)) {
                 repairs.add(Action.of(end));

@@ -3,6 +3,7 @@ package dev.vitrine.workload;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.LingeringBatch;
+import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.event.Reason;
 
 import org.apache.kafka.clients.producer.Producer;
@@ -567,7 +568,9 @@ public final class LessonProducer {
     static String nameOf(Exception failure) {
         Errors error = Errors.forException(failure);
         if (error != Errors.UNKNOWN_SERVER_ERROR || failure instanceof UnknownServerException) {
-            return error.name();
+            return InjectedErrors.name(
+                            error.name(), InjectedErrors.MESSAGE.equals(failure.getMessage()))
+                    .toString();
         }
         String text = failure.getMessage();
         return text == null ? failure.getClass().getSimpleName() : text;

@@ -1,5 +1,7 @@
 package dev.vitrine.clients;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import dev.vitrine.clients.Asker.Heard;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
@@ -14,6 +16,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +82,10 @@ final class FaultEffects implements AutoCloseable {
                 new Fault.Heal(LinkEnd.CLIENTS, LinkEnd.of(victim)),
                 new Fault.Delay(route, DELAY_MS, DELAY_MS),
                 new Fault.Drop(route),
+                new Fault.Fail(
+                        new Route("PRODUCE", route.from(), route.to(), false),
+                        "POLICY_VIOLATION",
+                        Fault.Fail.ALWAYS),
                 new Fault.Hold(route),
                 new Fault.Release(route),
                 new Fault.Deliver(route),
@@ -130,6 +137,7 @@ final class FaultEffects implements AutoCloseable {
                     }
                     case Fault.Delay _ -> until(fault, this::isAnsweredLate);
                     case Fault.Drop _ -> until(fault, this::isCutOff);
+                    case Fault.Fail _ -> until(fault, this::isRefused);
                     case Fault.Deliver _ -> {
                         holdAnAnswer();
                         yield until(fault, this::isAnswered);
@@ -270,6 +278,11 @@ final class FaultEffects implements AutoCloseable {
         } catch (Exception e) {
             throw new AssertionError(e);
         }
+    }
+
+    private boolean isRefused() {
+        return catchThrowable(() -> send().get()) instanceof ExecutionException failed
+                && failed.getCause() instanceof PolicyViolationException;
     }
 
     private long writeMs() {

@@ -42,6 +42,8 @@ public final class FetchApi implements Handler {
     private static final byte READ_UNCOMMITTED = 0;
     private static final byte READ_COMMITTED = 1;
 
+private static final List<Errors> SESSION_ERRORS = List.of(Errors.FETCH_SESSION_ID_NOT_FOUND, Errors.INVALID_FETCH_SESSION_EPOCH, Errors.FETCH_SESSION_TOPIC_ID_ERROR);
+
     private final MetadataView metadata;
     private final Replicas replicas;
     private final Buffers buffers;
@@ -98,7 +100,19 @@ public final class FetchApi implements Handler {
         }
     }
 
-    private FetchRound.ReadParameters parameters(ApiRequest call, FetchRequestData request) {
+    /// A consumer looks for most errors at the partitions, also at those that only its session names.
+@Override
+public void fail(ApiRequest call, Errors error) {
+  FetchRequestData request = call.body(FetchRequestData.class);
+  if (!SESSION_ERRORS.contains(error)
+      && FetchScope.open(sessions, metadata, request, call.version() >= 13, false) instanceof FetchScope.Opening.Open(FetchScope scope)) {
+    call.reply(scope.answer(scope.requested().stream().map(each -> new FetchScope.PartitionResult(each, FetchRound.rejection(each, error))).toList()));
+  } else {
+    call.reply(new FetchResponseData().setErrorCode(error.code()));
+  }
+}
+
+private FetchRound.ReadParameters parameters(ApiRequest call, FetchRequestData request) {
         boolean inTag = call.version() >= 15;
         int replicaId = inTag ? request.replicaState().replicaId() : request.replicaId();
         boolean knowsFollowers = call.version() >= 11;

@@ -1,9 +1,11 @@
 package dev.vitrine.broker.api;
 
+import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.wire.RequestSummary;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 
 import java.util.function.Function;
 
@@ -27,4 +29,11 @@ public interface Handler {
 
     /// Answers a request exactly once, now or later. Called only with versions in [#support].
     void handle(ApiRequest call);
+
+    /// Answers with an error that a fault has chosen, and does not do what the request asks for. If
+    /// there is no such answer, it closes the connection, as Kafka does when a request with acks=0
+    /// fails.
+    default void fail(ApiRequest call, Errors error) {
+        call.fail(error.exception(InjectedErrors.MESSAGE));
+    }
 }

@@ -65,6 +65,22 @@ public final class MetadataApi implements Handler {
             call.reply(rejected(call.version(), asked, requestError));
             return;
         }
+        MetadataResponseData body = withBrokers();
+        if (request.includeClusterAuthorizedOperations()) {
+            body.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(call.rights()));
+        }
+        DuplicateNames duplicateNames = new DuplicateNames();
+        List<MetadataResponseTopic> topics =
+                topics(call, request, asked).stream()
+                        .filter(topic -> duplicateNames.admit(topic.name()))
+                        .toList();
+        // With room for one more, because Kafka's collection would grow again with the last topic.
+        body.setTopics(new MetadataResponseTopicCollection(topics.size() + 1));
+        topics.forEach(body.topics()::add);
+        call.reply(body);
+    }
+
+    private MetadataResponseData withBrokers() {
         MetadataResponseData body =
                 new MetadataResponseData()
                         .setClusterId(metadata.clusterId())
@@ -78,18 +94,28 @@ public final class MetadataApi implements Handler {
                                     .setPort(broker.port())
                                     .setRack(MetadataView.rack(broker)));
         }
-        if (request.includeClusterAuthorizedOperations()) {
-            body.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(call.rights()));
+        return body;
+    }
+
+    /// The topics get the error. A client ignores an answer without brokers.
+    @Override
+    public void fail(ApiRequest call, Errors error) {
+        @Nullable List<MetadataRequestTopic> asked = call.body(MetadataRequestData.class).topics();
+        if (asked == null || (call.version() == 0 && asked.isEmpty())) {
+            asked =
+                    metadata.image().topicNames().stream()
+                            .filter(name ->
+                                    call.rights()
+                                            .has(AclOperation.DESCRIBE, ResourceType.TOPIC, name))
+                            .map(name -> new MetadataRequestTopic().setName(name))
+                            .toList();
         }
-        DuplicateNames duplicateNames = new DuplicateNames();
-        List<MetadataResponseTopic> topics =
-                topics(call, request, asked).stream()
-                        .filter(topic -> duplicateNames.admit(topic.name()))
-                        .toList();
-        // With room for one more, because Kafka's collection would grow again with the last topic.
-        body.setTopics(new MetadataResponseTopicCollection(topics.size() + 1));
-        topics.forEach(body.topics()::add);
-        call.reply(body);
+        MetadataResponseData failed = rejected(call.version(), asked, error);
+        boolean isOfWhole = asked.isEmpty() || error == Errors.REBOOTSTRAP_REQUIRED;
+        call.reply(
+                withBrokers()
+                        .setTopics(failed.topics())
+                        .setErrorCode(isOfWhole ? failed.errorCode() : Errors.NONE.code()));
     }
 
     private static Errors rejection(short version, List<MetadataRequestTopic> asked) {

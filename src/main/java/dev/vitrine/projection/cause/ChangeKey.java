@@ -1,5 +1,6 @@
 package dev.vitrine.projection.cause;
 
+import dev.vitrine.fault.Route;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ConfigResource;
 
@@ -74,7 +75,10 @@ public sealed interface ChangeKey {
 
     // ---- clients and groups --------------------------------------------------------------------
 
-    record ClientStarted(String client) implements ChangeKey {}
+    /// A fault chose an error for the requests on a route.
+record ErrorChosen(Route route, String error) implements ChangeKey {}
+
+record ClientStarted(String client) implements ChangeKey {}
 
     /// A client stopped, or is about to.
     record ClientStopped(String client) implements ChangeKey {}

@@ -1,10 +1,13 @@
 package dev.vitrine.projection.cause;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Route;
 import dev.vitrine.projection.cause.ErrorTable.Row;
 import dev.vitrine.projection.cause.ErrorTable.Target;
+import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClientsFold;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
@@ -38,7 +41,7 @@ final class ErrorCauses implements Copyable {
     private static final String BATCH_MAX_OF_BROKERS = "message.max.bytes";
     private static final String BATCH_MAX_DEFAULT = "1048588";
 
-    private record ErrorKey(String client, String api, String error, int node) {}
+    private record ErrorKey(String client, String api, String error, boolean injected, int node) {}
 
     private record RequestKey(String client, String api) {}
 
@@ -77,7 +80,8 @@ final class ErrorCauses implements Copyable {
         if (!e.hasError() || isRepeated(e)) {
             return;
         }
-        Explained explained = explain(e, request, partitions(about));
+        Explained explained = e.injected() ? byFault(e) : explain(e, request, partitions(about));
+        Message error = InjectedErrors.name(e.error(), e.injected());
         changes.add(
                 e.atMs(),
                 Kind.ERROR,
@@ -85,16 +89,16 @@ final class ErrorCauses implements Copyable {
                 explained.of.isEmpty()
                         ? Message.of(
                                 "broker %s answers %s's %s: %s",
-                                e.node(), e.clientId(), e.api(), e.error())
+                                e.node(), e.clientId(), e.api(), error)
                         : Message.of(
                                 "broker %s answers %s's %s of %s: %s",
-                                e.node(), e.clientId(), e.api(), explained.of, e.error()),
+                                e.node(), e.clientId(), e.api(), explained.of, error),
                 explained.why,
                 explained.causes);
     }
 
     private boolean isRepeated(Event.ResponseSent e) {
-        ErrorKey error = new ErrorKey(e.clientId(), e.api(), e.error(), e.node());
+        ErrorKey error = new ErrorKey(e.clientId(), e.api(), e.error(), e.injected(), e.node());
         if (e.atMs() - added.getOrDefault(error, Long.MIN_VALUE / 2) < SAME_ERROR_MS) {
             return true;
         }
@@ -129,6 +133,15 @@ final class ErrorCauses implements Copyable {
     /// @param of what the error is about, as a text
     /// @param causes the changes that led to it, the newest first
     private record Explained(String of, Reason why, List<Long> causes) {}
+
+    /// The state of the cluster has nothing to do with an injected error.
+    private Explained byFault(Event.ResponseSent e) {
+        List<ChangeKey> keys =
+                Route.ofRequest(e.api(), ClientNames.endOf(e.clientId()), e.node()).stream()
+                        .<ChangeKey>map(route -> new ChangeKey.ErrorChosen(route, e.error()))
+                        .toList();
+        return new Explained("", Reason.NONE, List.of(changes.newest(ClusterChange.UNKNOWN, keys)));
+    }
 
     private Explained explain(
             Event.ResponseSent e, Event.RequestReceived request, List<TopicPartition> about) {

@@ -6,6 +6,7 @@ import dev.vitrine.event.ReasonText;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
+import dev.vitrine.fault.Route;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.Copyable;
@@ -119,6 +120,8 @@ final class NodeCauses implements Copyable {
         switch (fault) {
             case Fault.FullDisk(int node) -> changes.mark(new ChangeKey.DiskFilled(node));
             case Fault.MendDisk(int node) -> changes.forget(new ChangeKey.DiskFilled(node));
+            case Fault.Fail(Route route, String error, int times) when times != 0 ->
+                    changes.mark(new ChangeKey.ErrorChosen(route, error));
             case Fault.Cut cut -> cuts.put(cut, changes.nextSeq() - 1);
             case Fault.Heal heal ->
                     cuts.keySet()

@@ -22,10 +22,14 @@ import java.util.TreeMap;
 
 /// Follows the faults of links that are in effect, and the members that wait in a rebalance.
 final class ObstaclesFold implements Copyable {
-    private final SettingsFold settings;
+    /// How long the card of a client shows an injected error.
+private static final long INJECTED_KEPT_MS = 10_000;
+
+private final SettingsFold settings;
     private final List<LinkFault> faults = new ArrayList<>();
     private final Map<String, Integer> joining = new TreeMap<>();
-    private Obstacles view = Obstacles.NONE;
+    private final Map<String, Event.ResponseSent> injected = new TreeMap<>();
+private Obstacles view = Obstacles.NONE;
 
     ObstaclesFold(SettingsFold settings) {
         this.settings = settings;
@@ -55,7 +59,9 @@ final class ObstaclesFold implements Copyable {
         }
     }
 
-    void answered(Event.ResponseSent e) {
+    void answered(Event.ResponseSent e) {if (!injected.isEmpty()) { injected.values().removeIf(each -> e.atMs() - each.atMs() > INJECTED_KEPT_MS); }
+if (e.injected() && injected.size() < SnapshotLimits.CLIENTS_MAX) { injected.put(e.clientId(), e); }
+
         if (!joining.isEmpty() && RequestApi.of(e.api()) == RequestApi.JOIN_GROUP) {
             joining.remove(e.clientId());
         }
@@ -75,15 +81,14 @@ final class ObstaclesFold implements Copyable {
     Obstacles view(Timeouts timeouts) {
         String minInSync = settings.ofBrokers(SettingsFold.MIN_INSYNC_REPLICAS, "1");
         if (!view.linkFaults().equals(faults)
-                || !view.joining().equals(joining)
+                || !view.joining().equals(joining) || !view.injected().equals(injected)
                 || !view.minInSync().equals(minInSync)
                 || !view.timeouts().equals(timeouts)) {
             view =
                     new Obstacles(
                             List.copyOf(faults),
                             Collections.unmodifiableMap(new TreeMap<>(joining)),
-                            minInSync,
-                            timeouts);
+                            minInSync, timeouts, Collections.unmodifiableMap(new TreeMap<>(injected)));
         }
         return view;
     }

@@ -106,7 +106,12 @@ public final class RefusalsFold implements Copyable {
                 || error == Errors.NONE) {
             return;
         }
-        ErrorText text = new ErrorText(cluster, request);
+        if (answer.injected()) {
+ Message why = Message.of("a fault injected this error into %s", answer.api());
+ refused(new Cause(answer.clientId(), answer.error(), answer.api()), answer, answer.atMs(), why, found);
+ return;
+}
+ErrorText text = new ErrorText(cluster, request);
         List<String> topics = text.topicNames();
         if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
             topics.stream()

@@ -267,7 +267,7 @@ public final class DeliveriesFold implements Copyable {
 
         void answered(Event.ResponseSent event) {
             Attempt last = current(event.node());
-            if (last == null || event.error().equals(NOT_READY)) {
+            if (last == null || (event.error().equals(NOT_READY) && !event.injected())) {
                 return;
             }
             if (event.bytes() == 0) {
@@ -275,7 +275,7 @@ public final class DeliveriesFold implements Copyable {
                 attempts.remove(last);
                 view = null;
             } else if (event.hasError()) {
-                put(last.with(Result.REFUSED, event.error()));
+                put(last.with(Result.REFUSED, "").withError(event.error(), event.injected()));
             } else if (hasRate) {
                 attempts.removeIf(
                         each -> !Collections.disjoint(each.partitions(), last.partitions()));

@@ -54,6 +54,7 @@ public record Delivery(
     /// @param number 1 for the first try, and 2 at the second broker; [#MANY] for a later try
     /// @param leader the other broker that led when this one refused; [#UNKNOWN] for none
     /// @param storedAt the offset at which the broker had the batch already; [#UNKNOWN] for none
+    /// @param injected whether a fault chose the error
     public record Attempt(
             int node,
             List<TopicPartition> partitions,
@@ -61,7 +62,8 @@ public record Delivery(
             String error,
             int number,
             int leader,
-            long storedAt) {
+            long storedAt,
+            boolean injected) {
         public static final int MANY = 3;
         public static final int UNKNOWN = -1;
 
@@ -71,7 +73,7 @@ public record Delivery(
                 Result result,
                 String error,
                 int number) {
-            this(node, partitions, result, error, number, UNKNOWN, UNKNOWN);
+            this(node, partitions, result, error, number, UNKNOWN, UNKNOWN, false);
         }
 
         /// Whether the producer has sent these records before.
@@ -80,19 +82,33 @@ public record Delivery(
         }
 
         Attempt with(Result next, String itsError) {
-            return new Attempt(node, partitions, next, itsError, number, leader, storedAt);
+            return new Attempt(
+                    node,
+                    partitions,
+                    next,
+                    itsError,
+                    number,
+                    leader,
+                    storedAt,
+                    injected && itsError.equals(error));
+        }
+
+        /// The same with the error of an answer.
+        public Attempt withError(String itsError, boolean isInjected) {
+            return new Attempt(
+                    node, partitions, result, itsError, number, leader, storedAt, isInjected);
         }
 
         Attempt asTry(int other) {
-            return new Attempt(node, partitions, result, error, other, leader, storedAt);
+            return new Attempt(node, partitions, result, error, other, leader, storedAt, injected);
         }
 
         Attempt ledBy(int other) {
-            return new Attempt(node, partitions, result, error, number, other, storedAt);
+            return new Attempt(node, partitions, result, error, number, other, storedAt, injected);
         }
 
         Attempt knownAt(long offset) {
-            return new Attempt(node, partitions, result, error, number, leader, offset);
+            return new Attempt(node, partitions, result, error, number, leader, offset, injected);
         }
     }
 }

@@ -197,7 +197,7 @@ public final class GroupsFold implements Copyable {
 
     public void answered(Event.ResponseSent event) {
         Event.RequestReceived reset = resets.answered(event);
-        if (reset != null && event.error().equals(HAS_MEMBERS)) {
+        if (reset != null && !event.injected() && event.error().equals(HAS_MEMBERS)) {
             changeResets(reset.group(), OffsetResets::andRefusal);
         }
     }

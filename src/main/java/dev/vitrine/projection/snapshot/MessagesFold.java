@@ -38,7 +38,7 @@ public final class MessagesFold implements Copyable {
         }
         flow.requested(event.node(), ofNode, event.atMs());
         ClientsFold.Wire wire = new ClientsFold.Wire(event.node(), event.connection());
-        end(wire, event.atMs(), Outcome.UNANSWERED, "", 0, 0);
+        end(wire, event.atMs(), Outcome.UNANSWERED, null);
         Cell cell =
                 new Cell(
                         ofNode ? ofNodes : ofClients,
@@ -59,7 +59,8 @@ public final class MessagesFold implements Copyable {
                                 event.atMs(),
                                 Outcome.WAITING,
                                 STILL_WAITING,
-                                ""));
+                                "",
+                                false));
         cell.lane.add(cell, event.atMs());
         if (waiting.size() < SnapshotLimits.CONNECTIONS_MAX) {
             waiting.put(wire, cell);
@@ -68,24 +69,18 @@ public final class MessagesFold implements Copyable {
 
     public void answered(Event.ResponseSent event) {
         ClientsFold.Wire wire = new ClientsFold.Wire(event.node(), event.connection());
-        end(
-                wire,
-                event.atMs(),
-                event.bytes() == 0 ? Outcome.UNANSWERED : Outcome.ANSWERED,
-                event.error(),
-                event.bytes(),
-                event.recordBytes());
+        end(wire, event.atMs(), event.bytes() == 0 ? Outcome.UNANSWERED : Outcome.ANSWERED, event);
     }
 
     public void disconnected(int node, long connection, long atMs) {
-        end(new ClientsFold.Wire(node, connection), atMs, Outcome.CUT, "", 0, 0);
+        end(new ClientsFold.Wire(node, connection), atMs, Outcome.CUT, null);
     }
 
     public void nodeEnded(int node, long atMs) {
         List<ClientsFold.Wire> cut =
                 waiting.keySet().stream().filter(wire -> wire.node() == node).toList();
         for (ClientsFold.Wire wire : cut) {
-            end(wire, atMs, Outcome.CUT, "", 0, 0);
+            end(wire, atMs, Outcome.CUT, null);
         }
     }
 
@@ -105,9 +100,7 @@ public final class MessagesFold implements Copyable {
             ClientsFold.Wire wire,
             long atMs,
             Outcome outcome,
-            String error,
-            int responseBytes,
-            int recordBytes) {
+            Event.@Nullable ResponseSent answer) {
         Cell cell = waiting.remove(wire);
         if (cell == null) {
             return;
@@ -126,12 +119,13 @@ public final class MessagesFold implements Copyable {
                         was.subject(),
                         was.about(),
                         was.requestBytes(),
-                        responseBytes,
-                        recordBytes,
+                        answer == null ? 0 : answer.bytes(),
+                        answer == null ? 0 : answer.recordBytes(),
                         was.atMs(),
                         outcome,
                         atMs,
-                        error);
+                        answer == null ? "" : answer.error(),
+                        answer != null && answer.injected());
         cell.message = ended;
         cell.lane.view = null;
         if (ended.isError()) {

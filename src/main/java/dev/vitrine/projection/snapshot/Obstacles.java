@@ -1,5 +1,6 @@
 package dev.vitrine.projection.snapshot;
 
+import dev.vitrine.event.Event;
 import dev.vitrine.fault.Fault;
 
 import java.util.List;
@@ -7,16 +8,17 @@ import java.util.Map;
 
 /// What explains a wait, and the rest of a snapshot does not show.
 ///
-/// @param linkFaults the cuts, holds, delays and drops in effect, oldest first
+/// @param linkFaults the cuts, holds, delays, drops and chosen errors in effect, oldest first
 /// @param joining the clients whose JoinGroup request has no answer yet, each with the node that
 ///   took it; at most [SnapshotLimits#CLIENTS_MAX]
 /// @param minInSync `min.insync.replicas` of the topics that have no value of their own
+/// @param injected the newest answer with an injected error, for each client that has just got one
 public record Obstacles(
         List<LinkFault> linkFaults,
         Map<String, Integer> joining,
         String minInSync,
-        Timeouts timeouts) {
-    public static final Obstacles NONE = new Obstacles(List.of(), Map.of(), "1", Timeouts.NONE);
+        Timeouts timeouts, Map<String, Event.ResponseSent> injected) {
+    public static final Obstacles NONE = new Obstacles(List.of(), Map.of(), "1", Timeouts.NONE, Map.of());
 
     /// @param change the number of the [ClusterChange] that began it
     public record LinkFault(Fault.OfLinks fault, long change, long sinceMs) {}

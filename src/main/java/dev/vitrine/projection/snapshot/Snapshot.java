@@ -1,5 +1,6 @@
 package dev.vitrine.projection.snapshot;
 
+import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.LogTransaction;
 import dev.vitrine.event.TopicPartition;
@@ -727,7 +728,8 @@ public record Snapshot(
     /// @param endedAtMs when it was answered or its connection closed; -1 while it waits
     /// @param error Kafka's name of the first error in the answer, `NONE`, or empty without an
     ///   answer
-    public record Message(
+    /// @param injected whether a fault chose the error
+public record Message(
             long seq,
             String from,
             int fromNode,
@@ -743,8 +745,10 @@ public record Snapshot(
             int recordBytes,
             long atMs,
             Outcome outcome,
-            long endedAtMs,
-            String error) {
+            long endedAtMs, String error, boolean injected) {
+/// The error as people read it.
+public dev.vitrine.text.Message errorName() { return InjectedErrors.name(error, injected); }
+
         public boolean isError() {
             return outcome == Outcome.CUT
                     || (outcome == Outcome.ANSWERED && !error.equals(Event.ResponseSent.NO_ERROR));

@@ -66,6 +66,7 @@ public final class Injector {
             case Fault.Cut cut -> network.change(links -> links.with(cut));
             case Fault.Delay delay -> network.change(links -> links.with(delay));
             case Fault.Drop drop -> network.change(links -> links.with(drop));
+            case Fault.Fail fail -> network.change(links -> links.with(fail));
             case Fault.Heal heal -> network.change(links -> links.with(heal));
             case Fault.Hold hold -> network.change(links -> links.with(hold));
             case Fault.Release release -> network.change(links -> links.with(release));

@@ -267,7 +267,7 @@ public final class Nemesis {
             case POWER_LOSS -> dueLoss = loss::losePower;
             case WIPE -> dueLoss = loss::wipe;
             case CORRUPT -> dueLoss = loss::corrupt;
-            case RESTART, RESUME, MEND_DISK, HEAL, RELEASE, DELIVER, SWALLOW ->
+            case RESTART, RESUME, MEND_DISK, HEAL, RELEASE, DELIVER, SWALLOW, FAIL ->
                     throw new IllegalStateException(verb + " is never drawn");
         }
     }

@@ -7,6 +7,7 @@ import dev.vitrine.env.Invariant;
 import dev.vitrine.env.Node;
 import dev.vitrine.env.StorageException;
 import dev.vitrine.event.Event;
+import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 
 import org.jspecify.annotations.Nullable;
@@ -199,7 +200,7 @@ public final class Machine {
         transport = newTransport;
         storage = newStorage;
         RandomGenerator random = world.stream("node", id * 10_000L + incarnation);
-        Host host = () -> stopped = true;
+        Host host = new MachineHost();
         Environment env =
                 new Environment(new MachineClock(), newTransport, newStorage, random, host);
         world.note(id, "starts");
@@ -378,6 +379,34 @@ public final class Machine {
         }
         if (!program.end(id).isClient()) {
             world.observer().onDriverEvent(new Event.NodeEnded(id, nowMs(), ending, ""));
+        }
+    }
+
+    private final class MachineHost implements Host {
+        @Override
+        public void stopped() {
+            stopped = true;
+        }
+
+        @Override
+        public String chosenError(int apiKey, String clientId) {
+            Network network = world.network();
+            Fault.Fail fail =
+                    network.links().fails().isEmpty()
+                            ? null
+                            : network.links()
+                                    .fail(apiKey, LinkEnd.ofClient(clientId), LinkEnd.of(id));
+            if (fail == null) {
+                return "";
+            }
+            network.change(links -> links.afterFailure(fail));
+            if (!network.links().faults().contains(fail)) {
+                world.observer()
+                        .onDriverEvent(
+                                new Event.FaultInjected(
+                                        Event.OUTSIDE, world.nowMs(), fail.ended().text()));
+            }
+            return fail.error();
         }
     }
 }

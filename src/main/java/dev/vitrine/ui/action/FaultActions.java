@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultDescription;
+import dev.vitrine.fault.Links;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.NodeStatus;
 import dev.vitrine.text.Message;
@@ -42,13 +43,29 @@ public record FaultActions(CurrentSession current) {
             boolean ran =
                     current.controls().filter(now -> !isDown(now.cluster(), node)).isPresent();
             return now -> {
-                restore(now, before);
+                restore(now, stillWanted(now, before, fault));
                 if (ran && isDown(now.cluster(), node)) {
                     now.apply(new Fault.Restart(node));
                 }
             };
         }
-        return now -> restore(now, before);
+        return now -> restore(now, stillWanted(now, before, fault));
+    }
+
+    /// The faults from before an action, without the chosen errors that have run out since then.
+    private static List<Fault> stillWanted(Session session, List<Fault> before, Fault action) {
+        List<Fault> now = session.cluster().faults();
+        return before.stream()
+                .filter(each ->
+                        !(each instanceof Fault.Fail fail)
+                                || now.contains(fail)
+                                || ends(action, fail))
+                .toList();
+    }
+
+    private static boolean ends(Fault action, Fault.Fail fail) {
+        return action instanceof Fault.OfLinks ofLinks
+                && !Links.CLEAR.with(fail).with(ofLinks).faults().contains(fail);
     }
 
     private static boolean isDown(Cluster cluster, int node) {
@@ -65,8 +82,10 @@ public record FaultActions(CurrentSession current) {
         List<Fault> before = current.faults();
         List<Fault> others = before.stream().filter(each -> !each.equals(fault)).toList();
         current.command(
-                now -> restore(now, others),
-                new Undo.Step(say(describe(end).undone()), now -> restore(now, before)));
+                now -> restore(now, stillWanted(now, others, end)),
+                new Undo.Step(
+                        say(describe(end).undone()),
+                        now -> restore(now, stillWanted(now, before, end))));
     }
 
     /// Ends the faults in effect that are not wanted, and applies those wanted that are missing.

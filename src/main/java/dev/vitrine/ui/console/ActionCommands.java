@@ -152,7 +152,8 @@ final class ActionCommands {
             case Fault.Wipe _ ->
                     say("An operator replaces the disk, and formats it with kafka-storage.");
             case Fault.OfMachine _ -> say("This happens to the disk or the clock of a machine.");
-            case Fault.OfLinks _, Fault.OfFrame _ ->
+            case Fault.Fail _ -> say("A real broker cannot inject errors. A tester uses a proxy or a mock.");
+case Fault.OfLinks _, Fault.OfFrame _ ->
                     say(
                             "This happens in the network. An operator imitates it with a firewall"
                                     + " or a proxy.");

@@ -83,6 +83,7 @@ record FrameInspector(Snapshot snapshot, long nowMs, List<Fault> faults) {
                                         && covers(route, frame, frame.sender(), frame.receiver());
                         case Fault.Cut _,
                                 Fault.Drop _,
+                                Fault.Fail _,
                                 Fault.Heal _,
                                 Fault.Release _,
                                 Fault.OfNode _,

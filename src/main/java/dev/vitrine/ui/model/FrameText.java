@@ -87,7 +87,8 @@ public final class FrameText {
                 frame.sinceMs(),
                 Outcome.WAITING,
                 -1,
-                "");
+                "",
+                false);
     }
 
     /// The name of Kafka's message class: `ListOffsets`.

@@ -55,6 +55,13 @@ public final class FaultForms {
     /// Opens the form for faults of links. It starts with the link of the selected frame.
     public void links(Node button) {
         LinksForm form = new LinksForm(preset(), model, action, end);
+        form.onError(route -> error(route, button));
+        show(button, form, form::faults);
+    }
+
+    private void error(Route route, Node button) {
+        ErrorForm form = new ErrorForm(route, model, this::submit);
+        popovers.hide();
         show(button, form, form::faults);
     }
 

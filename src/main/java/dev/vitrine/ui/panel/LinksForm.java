@@ -6,6 +6,7 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Route;
 import dev.vitrine.projection.snapshot.FaultText;
+import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.theme.Fxml;
@@ -15,6 +16,7 @@ import javafx.fxml.FXML;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -44,6 +46,7 @@ final class LinksForm extends AddForm {
     @FXML private ChoiceField api;
     @FXML private NumberField least;
     @FXML private NumberField most;
+    @FXML private Hyperlink error;
     @FXML private Button delay;
     @FXML private Button drop;
     @FXML private Button cut;
@@ -88,6 +91,11 @@ final class LinksForm extends AddForm {
                 });
     }
 
+    /// @param open shows the form for a chosen error, with the route of this form
+    void onError(Consumer<Route> open) {
+        error.setOnAction(event -> open.accept(route()));
+    }
+
     // ---- what the fields say -------------------------------------------------------------------
 
     /// What the buttons would apply.
@@ -119,14 +127,20 @@ final class LinksForm extends AddForm {
     }
 
     /// Connected clients are listed by name, if a fault can name them.
-    private List<String> ends() {
-        List<String> ends = new ArrayList<>(List.of(ANY, LinkEnd.CLIENTS.text()));
-        model.snapshot().clients().stream()
+    static List<String> clients(Snapshot snapshot) {
+        List<String> ends = new ArrayList<>(List.of(LinkEnd.CLIENTS.text()));
+        snapshot.clients().stream()
                 .filter(ClientView::isHere)
                 .map(ClientView::clientId)
                 .distinct()
                 .filter(LinkEnd::isName)
                 .forEach(ends::add);
+        return ends;
+    }
+
+    private List<String> ends() {
+        List<String> ends = new ArrayList<>(List.of(ANY));
+        ends.addAll(clients(model.snapshot()));
         model.snapshot().nodes().forEach(node -> ends.add(Integer.toString(node.id())));
         return ends;
     }

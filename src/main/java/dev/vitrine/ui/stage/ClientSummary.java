@@ -124,7 +124,11 @@ record ClientSummary(
                                                         || options.refersTo(Sign.NOTE, subject)));
             }
         }
-        for (TurnControl control : controls) {
+        if (view != null) {
+ NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+ extras.addAll(0, new InjectedNote(note).parts(detail));
+}
+for (TurnControl control : controls) {
             if (control.client().equals(client.name())) {
                 extras.add(new CardPart.Button(control));
             }

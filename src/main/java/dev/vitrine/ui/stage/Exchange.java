@@ -127,7 +127,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
             if (frames.stream().anyMatch(each -> each.from() == node)) {
                 Attempt last = newestAt(producer.delivery(), node);
                 Attempt answered =
-                        new Attempt(node, ids, last.result(), last.error(), last.number());
+                        new Attempt(node, ids, last.result(), "", last.number()).withError(last.error(), last.injected());
                 all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
             } else if (held > 0) {
                 all.add(new Exchange(producer, Kind.REQUEST_HELD, first, held));
@@ -243,7 +243,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
         return options.explains(Term.LEADER) ? say("not the leader") : "";
     }
 
-    private String refusal(StageOptions options) {
+    private String refusal(StageOptions options) {if (attempt.injected()) { return say("refused: %s", say("injected error")); }
         String why =
                 switch (error()) {
                     case "NOT_LEADER_OR_FOLLOWER" -> notTheLeader(options);

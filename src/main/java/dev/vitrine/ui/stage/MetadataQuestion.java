@@ -54,7 +54,8 @@ final class MetadataQuestion {
                         "",
                         1,
                         leader.node(),
-                        Attempt.UNKNOWN);
+                        Attempt.UNKNOWN,
+                        false);
         return new Exchange(producer, Exchange.Kind.METADATA, attempt, 0);
     }
 }

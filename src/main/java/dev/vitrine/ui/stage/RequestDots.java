@@ -126,7 +126,7 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
         String outcome =
                 switch (message.outcome()) {
                     case WAITING -> say("waiting at broker %s", message.to());
-                    case ANSWERED -> message.isError() ? message.error() : say("answered");
+                    case ANSWERED -> message.isError() ? say(message.errorName()) : say("answered");
                     case UNANSWERED -> say("received, needs no response");
                     case CUT -> say("connection lost");
                 };

@@ -174,7 +174,8 @@ public record StepNeeds(
         return switch (fault) {
             case Fault.Hold hold -> isOfProducer(hold.route());
             case Fault.Drop drop -> isOfProducer(drop.route());
-            case Fault.Swallow swallow -> isOfProducer(swallow.route());
+            case Fault.Fail fail -> isOfProducer(fail.route());
+case Fault.Swallow swallow -> isOfProducer(swallow.route());
             case Fault.Cut cut -> cut.from().isClient() || cut.to().isClient();
             default -> false;
         };

@@ -117,6 +117,9 @@ final class TurnButtons {
                     say("Set %s to its default", setting);
             case Action.Break _ when fault(action) instanceof Fault.Stop(int node) ->
                     say("Stop broker %s cleanly", node);
+            case Action.Break _
+                    when fault(action) instanceof Fault.Fail fail && fail.times() != 0 ->
+                    say("Inject %s", fail.error());
             case Action.AddBroker _ -> say("Add a broker");
             case Action.Command run -> say("Run the command %s", run.command().tool().script());
             case Action.SendRecord(var record) -> say("Send a record to %s", record.topic());

@@ -10,7 +10,7 @@ import java.util.EnumSet;
 
 final class DrawnFaultsTest {
     @Test
-    void everyFaultIsDrawnExceptRepairsAndThoseOfHeldFrames() {
+    void everyFaultIsDrawnExceptRepairsChosenErrorsAndThoseOfHeldFrames() {
         assertThat(EnumSet.complementOf(EnumSet.copyOf(Options.VERBS)))
                 .as("faults that no simulation draws: add new ones to Options.VERBS")
                 .containsExactlyInAnyOrder(
@@ -20,6 +20,7 @@ final class DrawnFaultsTest {
                         FaultVerb.HEAL,
                         FaultVerb.RELEASE,
                         FaultVerb.DELIVER,
-                        FaultVerb.SWALLOW);
+                        FaultVerb.SWALLOW,
+                        FaultVerb.FAIL);
     }
 }

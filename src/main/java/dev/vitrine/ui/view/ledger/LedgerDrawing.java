@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.view.ledger.LedgerView.GROUND;
 import static dev.vitrine.ui.view.ledger.LedgerView.MARGIN;
 
+import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -226,7 +227,8 @@ final class LedgerDrawing {
             return "";
         }
         return report.errors().entrySet().stream()
-                .map(each -> "\n" + each.getKey() + " ×" + each.getValue())
+                .map(each ->
+                        "\n" + say(InjectedErrors.stored(each.getKey())) + " ×" + each.getValue())
                 .collect(Collectors.joining());
     }
 

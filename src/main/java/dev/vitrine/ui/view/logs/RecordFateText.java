@@ -2,6 +2,7 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -77,7 +78,7 @@ public final class RecordFateText {
                                                 case TRUNCATED -> "failed: %s, and truncated";
                                                 default -> "failed: %s";
                                             },
-                                            fate.error());
+                                            say(InjectedErrors.stored(fate.error())));
                             case LOST ->
                                     say(
                                             fate.isUnconfirmed()

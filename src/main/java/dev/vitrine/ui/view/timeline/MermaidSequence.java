@@ -66,7 +66,7 @@ final class MermaidSequence {
             String arrow = message.isError() ? "--x" : "-->>";
             String text =
                     message.api()
-                            + (message.isError() ? " " + message.error() : "")
+                            + (message.isError() ? " " + message.errorName() : "")
                             + ", "
                             + (message.endedAtMs() - message.atMs())
                             + " ms";

@@ -195,6 +195,10 @@ final class TimelineArrows {
     }
 
     private static String error(Message message) {
+        if (message.injected()) {
+            // A label is cut at its end.
+            return say("injected: %s", message.api() + " " + message.error());
+        }
         return message.api()
                 + " "
                 + (message.outcome() == Outcome.CUT ? say("connection lost") : message.error());

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.view.timeline;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.ui.view.TimeAxis;
@@ -110,7 +112,7 @@ final class TimelineViewState {
     private static boolean names(Message message, String word) {
         if (message.api().toLowerCase(Locale.ROOT).contains(word)
                 || message.from().toLowerCase(Locale.ROOT).contains(word)
-                || message.error().toLowerCase(Locale.ROOT).contains(word)
+                || say(message.errorName()).toLowerCase(Locale.ROOT).contains(word)
                 || message.subject().toLowerCase(Locale.ROOT).contains(word)
                 || word.equals(Integer.toString(message.to()))) {
             return true;

@@ -32,7 +32,7 @@ record ConsumerWaits(
     State of(ClientView consumer) {
         String name = consumer.name();
         List<Wait> reasons = new ArrayList<>(paused(consumer));
-        reasons.addAll(ClientTopics.missing(snapshot, nodes, consumer));
+        reasons.addAll(ClientTopics.missing(snapshot, nodes, consumer));reasons.addAll(nodes.failing(name));
         if (consumer.group().isEmpty()) {
             reasons.addAll(reading(withoutGroup(consumer), null));
         } else {
@@ -58,7 +58,7 @@ record ConsumerWaits(
             }
             ClientView client = snapshot.client(member.clientId());
             if (client != null) {
-                reasons.addAll(paused(client));
+                reasons.addAll(paused(client));reasons.addAll(nodes.failing(client.name()));
             }
             GroupWaits.owned(group, member).forEach(id -> readers.put(id, member.clientId()));
         }

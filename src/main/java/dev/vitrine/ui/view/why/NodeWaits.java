@@ -2,13 +2,18 @@ package dev.vitrine.ui.view.why;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.Event;
+import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.fault.Links;
+import dev.vitrine.fault.Route;
 import dev.vitrine.projection.cause.CauseChain;
+import dev.vitrine.projection.snapshot.ClientNames;
 import dev.vitrine.projection.snapshot.ClusterChange;
 import dev.vitrine.projection.snapshot.ClusterChange.Kind;
 import dev.vitrine.projection.snapshot.FaultText;
+import dev.vitrine.projection.snapshot.Obstacles;
 import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -83,6 +88,34 @@ final class NodeWaits {
                                 || links.isHeld(key, asker, asked, atController)
                                 || links.drop(key, asker, asked, atController) != null
                                 || links.drop(key, asked, asker, atController) != null);
+    }
+
+    /// The faults that choose an error for requests of the kind that has just failed for a client.
+    List<Wait> failing(String client) {
+        Obstacles obstacles = snapshot.diagnostics().obstacles();
+        Event.ResponseSent answer = obstacles.injected().get(client);
+        if (answer == null) {
+            return List.of();
+        }
+        List<Route> routes =
+                Route.ofRequest(answer.api(), ClientNames.endOf(client), answer.node());
+        List<Wait> causes =
+                obstacles.linkFaults().stream()
+                        .filter(each ->
+                                each.fault() instanceof Fault.Fail fail
+                                        && routes.contains(fail.route()))
+                        .map(this::cause)
+                        .toList();
+        String text =
+                say(
+                        "broker %s answers %s's %s: %s",
+                        answer.node(),
+                        client,
+                        answer.api(),
+                        say(InjectedErrors.name(answer.error(), true)));
+        return causes.isEmpty()
+                ? causes
+                : List.of(Wait.State.of(text, new Subject.OfClient(client), causes));
     }
 
     /// The faults that delay requests to a broker, or their answers.

@@ -48,7 +48,7 @@ record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitio
 
     private List<Wait> reasons(ClientView producer) {
         List<Wait> reasons = new ArrayList<>(ClientTopics.missing(snapshot, nodes, producer));
-        String transactionalId = producer.settings().get(PartitionWaits.TRANSACTIONAL_ID);
+        reasons.addAll(nodes.failing(producer.name()));String transactionalId = producer.settings().get(PartitionWaits.TRANSACTIONAL_ID);
         if (transactionalId != null) {
             reasons.addAll(partitions.ofTransactionCoordinator(transactionalId));
         }

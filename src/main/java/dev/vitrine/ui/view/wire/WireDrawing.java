@@ -121,7 +121,7 @@ public final class WireDrawing {
             case ANSWERED ->
                     say(
                             "%s after %s ms",
-                            message.isError() ? message.error() : say("answered"), tookMs);
+                            message.isError() ? say(message.errorName()) : say("answered"), tookMs);
         };
     }
 
