@@ -49,6 +49,7 @@ final class ArchitectureTest {
         "dev.vitrine.config..",
         "dev.vitrine.security..",
         "dev.vitrine.log..",
+        "dev.vitrine.quota..",
         "dev.vitrine.replica..",
         "dev.vitrine.quorum..",
         "dev.vitrine.controller..",

@@ -36,7 +36,8 @@ class ConformancePageTest {
                     "groups",
                     "k848",
                     "transactions",
-                    "admin");
+                    "admin",
+                    "quotas");
 
     @Test
     void pageMatchesTheTables() throws IOException {

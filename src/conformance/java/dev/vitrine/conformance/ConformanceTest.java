@@ -79,7 +79,8 @@ final class ConformanceTest {
                     "k848",
                     "share",
                     "transactions",
-                    "admin");
+                    "admin",
+                    "quotas");
 
     private final Known known = new Known();
     private final Set<String> run = new TreeSet<>();

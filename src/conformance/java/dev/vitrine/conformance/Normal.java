@@ -45,6 +45,7 @@ final class Normal {
                     "memberId",
                     "key",
                     "replicaId",
+                    "entityType",
                     "user",
                     "quorum");
 
@@ -278,6 +279,9 @@ final class Normal {
     }
 
     private static String key(JsonNode element) {
+        if (element.has("entity")) {
+            return element.get("entity").toString();
+        }
         for (String field : KEYS) {
             JsonNode value = element.path(field);
             if (value.isValueNode() && !value.isNull() && !value.asText().isEmpty()) {

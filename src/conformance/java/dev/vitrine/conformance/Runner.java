@@ -47,6 +47,7 @@ final class Runner {
                     ApiKeys.DESCRIBE_CLUSTER,
                     ApiKeys.DESCRIBE_QUORUM,
                     ApiKeys.DESCRIBE_CONFIGS,
+                    ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                     ApiKeys.LIST_CONFIG_RESOURCES,
                     ApiKeys.LIST_OFFSETS,
                     ApiKeys.DESCRIBE_LOG_DIRS,
@@ -283,7 +284,8 @@ final class Runner {
 
         private Wire wire(Step step) throws IOException {
             int broker = broker(step.to());
-            String name = step.connection() + " to " + broker;
+            String client = new Template(values).text(step.client());
+            String name = step.connection() + " of " + client + " to " + broker;
             Wire known = wires.get(name);
             if (known != null && known.isUsable()) {
                 return known;
@@ -292,6 +294,7 @@ final class Runner {
                 known.close();
             }
             Wire fresh = new Wire(side.broker(broker));
+            fresh.setClientId(client);
             wires.put(name, fresh);
             return fresh;
         }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 /// | `version` | the version; the latest that Kafka serves when it is missing |
 /// | `to` | the broker's id, which may be a captured one; 1 when it is missing; `{"coordinator": GROUP}` the broker that coordinates the group, `{"stranger": GROUP}` another; `{"other": ID}` one with another id |
 /// | `on` | the connection's name, for scripts that need several |
+/// | `client` | the client id, which has its own connection |
 /// | `vary` | the step whose versions and edges the script is run for |
 /// | `upTo` | the last version of these; the edges are those of this version |
 /// | `only`, `skip` | regular expressions on an edge's name: which edges are asked |
@@ -47,6 +48,7 @@ record Step(JsonNode said) {
                     "to",
                     "on",
                     "vary",
+                    "client",
                     "upTo",
                     "only",
                     "skip",
@@ -86,6 +88,10 @@ record Step(JsonNode said) {
 
     String connection() {
         return said.path("on").asText("main");
+    }
+
+    String client() {
+        return said.path("client").asText(Wire.CLIENT_ID);
     }
 
     boolean isVaried() {

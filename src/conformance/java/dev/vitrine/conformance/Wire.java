@@ -27,6 +27,7 @@ final class Wire implements AutoCloseable {
     private final Socket socket = new Socket();
     private final DataInputStream in;
     private boolean usable = true;
+    private String clientId = CLIENT_ID;
 
     Wire(InetSocketAddress broker) throws IOException {
         socket.connect(broker);
@@ -46,7 +47,7 @@ final class Wire implements AutoCloseable {
                         .setRequestApiKey(api.id)
                         .setRequestApiVersion(version)
                         .setCorrelationId(CORRELATION_ID)
-                        .setClientId(CLIENT_ID);
+                        .setClientId(clientId);
         ObjectSerializationCache cache = new ObjectSerializationCache();
         short headerVersion = api.requestHeaderVersion(version);
         int size = header.size(cache, headerVersion) + bytes.remaining();
@@ -109,5 +110,9 @@ final class Wire implements AutoCloseable {
     @Override
     public void close() throws IOException {
         socket.close();
+    }
+
+    void setClientId(String id) {
+        clientId = id;
     }
 }

@@ -238,6 +238,8 @@ public final class Broker implements Node {
         next = Math.min(next, rpc.onTime());
         // Again, for records that the other parts have just appended to the metadata log.
         next = Math.min(next, quorum.onTime());
+        // Last, because each part may have answered a throttled client.
+        next = Math.min(next, connections.endThrottles());
         // The other parts have not yet applied the records that this committed.
         return image.nextOffset() > applied ? env.clock().nowMs() : next;
     }

@@ -28,6 +28,7 @@ import dev.vitrine.broker.api.ProduceApi;
 import dev.vitrine.broker.api.ProducerIdBlocks;
 import dev.vitrine.broker.api.PushTelemetryApi;
 import dev.vitrine.broker.api.SecurityApis;
+import dev.vitrine.broker.api.Throttles;
 import dev.vitrine.broker.api.TopicCreation;
 import dev.vitrine.broker.api.TransactionApis;
 import dev.vitrine.config.BrokerSettings;
@@ -75,6 +76,7 @@ final class BrokerRole implements IsrPort {
     private final Registration registration;
     private final IsrProposals proposals;
     private final Fetcher fetcher;
+    private final Throttles throttles;
     private final Forwarding forwarding;
     private final TopicCreation creation;
     private final ShareRole share;
@@ -129,7 +131,15 @@ final class BrokerRole implements IsrPort {
         backlog = new ReplicaBacklog(nodeId, replicas, this::apply, this::removeIfStray);
         registration = new Registration(config, env, channel, this::appliedOffset);
         proposals = new IsrProposals(nodeId, env, channel, registration::epoch, this::epochOf);
-        fetcher = new Fetcher(nodeId, env, config.settings(), rpc, registration::epoch);
+        throttles = new Throttles(metadata, env.clock(), events);
+        fetcher =
+                new Fetcher(
+                        nodeId,
+                        env,
+                        config.settings(),
+                        rpc,
+                        registration::epoch,
+                        throttles.follower());
         forwarding = new Forwarding(env, channel);
         creation = new TopicCreation(metadata, config.brokers(), forwarding, env.clock(), events);
         share = new ShareRole(metadata, env, replicas, rpc, creation, events);
@@ -179,8 +189,8 @@ final class BrokerRole implements IsrPort {
     List<Handler> handlers(
             Controller controller, Quorum quorum, Supplier<List<ApiSupport>> served) {
         List<Handler> handlers = new ArrayList<>();
-        handlers.add(new ProduceApi(metadata, replicas, env.storage(), verification));
-        handlers.add(new FetchApi(metadata, replicas, env));
+        handlers.add(new ProduceApi(metadata, replicas, env.storage(), throttles, verification));
+        handlers.add(new FetchApi(metadata, replicas, throttles, env));
         handlers.add(new ListOffsetsApi(metadata, replicas));
         handlers.add(new OffsetForLeaderEpochApi(metadata, replicas));
         handlers.add(new DeleteRecordsApi(metadata, replicas));
@@ -196,7 +206,7 @@ final class BrokerRole implements IsrPort {
         handlers.add(new PushTelemetryApi());
         handlers.add(new DescribeProducersApi(metadata, replicas));
         handlers.addAll(SecurityApis.all(metadata));
-        handlers.add(new DescribeClientQuotasApi());
+        handlers.add(new DescribeClientQuotasApi(image.quotas()));
         handlers.addAll(
                 TransactionApis.all(
                         transactions,
@@ -209,7 +219,7 @@ final class BrokerRole implements IsrPort {
                         creation,
                         env.clock()));
         handlers.addAll(GroupApis.all(groups, metadata));
-        handlers.addAll(share.handlers(groups.shareGroups()));
+        handlers.addAll(share.handlers(groups.shareGroups(), throttles));
         handlers.addAll(ControllerApis.forwarded(controller, metadata, forwarding));
         handlers.add(
                 new ForwardApi(
@@ -264,6 +274,7 @@ final class BrokerRole implements IsrPort {
         if (changes.settings()) {
             metadata.onSettingsChanged();
             replicas.onSettingsChanged();
+            throttles.onSettingsChanged();
             env.transport().acceptAtMost(metadata.settings().intOf(BrokerSettings.CONNECTIONS_MAX));
         }
         changes.deletedTopics().forEach(this::deleteTopic);

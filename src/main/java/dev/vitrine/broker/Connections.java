@@ -6,6 +6,7 @@ import dev.vitrine.broker.api.Caller;
 import dev.vitrine.broker.api.Handler;
 import dev.vitrine.env.Environment;
 import dev.vitrine.env.Listener;
+import dev.vitrine.env.Node;
 import dev.vitrine.env.Peer;
 import dev.vitrine.env.PortKind;
 import dev.vitrine.event.Event;
@@ -55,6 +56,9 @@ final class Connections implements ApiRequest.Answer {
     private final Map<Listener, EnumMap<ApiKeys, Handler>> handlers = new EnumMap<>(Listener.class);
     private final TreeMap<Long, Connection> open = new TreeMap<>();
 
+    /// When each throttled connection is read again.
+    private final TreeMap<Long, Long> throttledUntilMs = new TreeMap<>();
+
     private static final class Connection {
         final Peer.Inbound peer;
         boolean named;
@@ -65,8 +69,8 @@ final class Connections implements ApiRequest.Answer {
         /// Null unless it is at the SASL port.
         @Nullable LoginGate gate;
 
-/// Whether a fault has chosen an error for the newest request.
-boolean isFailed;
+        /// Whether a fault has chosen an error for the newest request.
+        boolean isFailed;
 
         Connection(Peer.Inbound peer) {
             this.peer = peer;
@@ -129,6 +133,7 @@ boolean isFailed;
 
     void onClosed(long connection) {
         Connection closed = open.remove(connection);
+        throttledUntilMs.remove(connection);
         if (closed == null) {
             return;
         }
@@ -203,14 +208,21 @@ boolean isFailed;
         connection.call = call;
         env.transport().mute(id);
         String chosen = chosenError(connection, call);
-connection.isFailed = !chosen.isEmpty();
-if (connection.isFailed) { handler.fail(call, Errors.valueOf(chosen)); } else { handler.handle(call); }
-}
+        connection.isFailed = !chosen.isEmpty();
+        if (connection.isFailed) {
+            handler.fail(call, Errors.valueOf(chosen));
+        } else {
+            handler.handle(call);
+        }
+    }
 
-private String chosenError(Connection connection, ApiRequest call) {
- boolean isOfClient = connection.fromNode == Event.OUTSIDE && connection.peer.listener() == Listener.BROKER && !call.isOfObserver();
- return isOfClient ? env.host().chosenError(call.request().api().id, call.clientId()) : "";
-}
+    private String chosenError(Connection connection, ApiRequest call) {
+        boolean isOfClient =
+                connection.fromNode == Event.OUTSIDE
+                        && connection.peer.listener() == Listener.BROKER
+                        && !call.isOfObserver();
+        return isOfClient ? env.host().chosenError(call.request().api().id, call.clientId()) : "";
+    }
 
     /// An old client's first request may be one that is not served. Its header still has the name.
     private void nameUnserved(long id, Connection connection, ByteBuffer frame) {
@@ -261,7 +273,31 @@ private String chosenError(Connection connection, ApiRequest call) {
             // answers with UNKNOWN_SERVER_ERROR.
             answer(id, connection, call.request(), Frames.failure(call.request()));
         }
-        env.transport().unmute(id);
+        if (call.throttleMs() > 0) {
+            throttledUntilMs.put(id, now() + call.throttleMs());
+        } else {
+            env.transport().unmute(id);
+        }
+    }
+
+    /// Reads from the connections again whose pause is over.
+    ///
+    /// @return when the next pause ends
+    long endThrottles() {
+        long next = Node.NEVER;
+        if (throttledUntilMs.isEmpty()) {
+            return next;
+        }
+        for (var each = throttledUntilMs.entrySet().iterator(); each.hasNext(); ) {
+            Map.Entry<Long, Long> pause = each.next();
+            if (pause.getValue() <= now()) {
+                env.transport().unmute(pause.getKey());
+                each.remove();
+            } else {
+                next = Math.min(next, pause.getValue());
+            }
+        }
+        return next;
     }
 
     private void answer(
@@ -306,7 +342,8 @@ private String chosenError(Connection connection, ApiRequest call) {
                         bytes,
                         body == null ? 0 : RequestSummary.recordBytes(body),
                         body == null && error != Errors.NONE ? 0 : records(request, body),
-                        error.name(), connection.isFailed && error != Errors.NONE));
+                        error.name(),
+                        connection.isFailed && error != Errors.NONE));
     }
 
     private static int records(Frames.Request request, @Nullable ApiMessage response) {

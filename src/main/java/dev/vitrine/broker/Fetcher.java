@@ -8,6 +8,8 @@ import dev.vitrine.env.Node;
 import dev.vitrine.event.Event.ReplicaRole;
 import dev.vitrine.group.assignor.PartitionId;
 import dev.vitrine.log.EpochEnd;
+import dev.vitrine.quota.ReplicationThrottle;
+import dev.vitrine.replica.Assignment;
 import dev.vitrine.replica.FetchState;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.ReadResult;
@@ -37,10 +39,16 @@ final class Fetcher {
     /// The pause after a first failure.
     private static final int FIRST_PAUSE_MS = 20;
 
+    /// After this time a throttled partition looks at the limit again.
+    private static final int THROTTLED_PAUSE_MS = 100;
+
     private static final class Follow {
         final Partition partition;
         long pausedUntilMs;
         int failures;
+
+        /// From the newest answer; -1 before the first.
+        long leaderHighWatermark = -1;
 
         Follow(Partition partition) {
             this.partition = partition;
@@ -65,6 +73,7 @@ final class Fetcher {
     private final Environment env;
     private final Rpc rpc;
     private final LongSupplier ownEpoch;
+    private final ReplicationThrottle throttle;
     private final int socketTimeoutMs;
     private final int waitMaxMs;
     private final int minBytes;
@@ -73,11 +82,18 @@ final class Fetcher {
     private final int backoffMs;
     private final NavigableMap<Integer, Leader> leaders = new TreeMap<>();
 
-    Fetcher(int nodeId, Environment env, Settings settings, Rpc rpc, LongSupplier ownEpoch) {
+    Fetcher(
+            int nodeId,
+            Environment env,
+            Settings settings,
+            Rpc rpc,
+            LongSupplier ownEpoch,
+            ReplicationThrottle throttle) {
         this.nodeId = nodeId;
         this.env = env;
         this.rpc = rpc;
         this.ownEpoch = ownEpoch;
+        this.throttle = throttle;
         this.socketTimeoutMs = settings.intOf(BrokerSettings.REPLICA_SOCKET_TIMEOUT_MS);
         this.waitMaxMs = settings.intOf(BrokerSettings.REPLICA_FETCH_WAIT_MAX_MS);
         this.minBytes = settings.intOf(BrokerSettings.REPLICA_FETCH_MIN_BYTES);
@@ -133,6 +149,9 @@ final class Fetcher {
     private boolean fetch(Leader leader, long now) {
         NavigableMap<PartitionId, FetchState> asked = new TreeMap<>();
         leader.follows.forEach((key, follow) -> {
+            if (throttle.isOn() && follow.pausedUntilMs <= now && isHeldBack(follow)) {
+                follow.pausedUntilMs = now + THROTTLED_PAUSE_MS;
+            }
             if (follow.pausedUntilMs <= now) {
                 asked.put(key, follow.partition.fetchState());
             }
@@ -162,6 +181,17 @@ final class Fetcher {
                         socketTimeoutMs),
                 response -> onAnswer(leader, asked, response));
         return true;
+    }
+
+    /// A follower that is in the ISR, or has all committed records, is never throttled.
+    private boolean isHeldBack(Follow follow) {
+        Assignment its = follow.partition.assignment();
+        boolean hasCaughtUp =
+                follow.leaderHighWatermark >= 0
+                        && follow.partition.log().logEndOffset() >= follow.leaderHighWatermark;
+        return !hasCaughtUp
+                && !its.isr().contains(nodeId)
+                && throttle.holdsBack(its.topic(), its.partition(), nodeId);
     }
 
     private void onAnswer(
@@ -219,6 +249,13 @@ final class Fetcher {
                         data.records() instanceof MemoryRecords records
                                 ? records
                                 : MemoryRecords.EMPTY);
+        follow.leaderHighWatermark = data.highWatermark();
+        if (throttle.isOn()) {
+            throttle.count(
+                    follow.partition.assignment().topic(),
+                    key.partition(),
+                    read.records().sizeInBytes());
+        }
         switch (follow.partition.onFetched(state, read)) {
             case APPLIED -> follow.failures = 0;
             case OUTDATED -> leader.session.restart();

@@ -60,6 +60,7 @@ final class MetadataReplay implements Quorum.MetadataListener {
                     deleted.add(new DeletedTopic(r.name(), Uuid.fromString(r.topicId())));
             case MetadataRecord.ConfigSet r -> settings = true;
             case MetadataRecord.TopicCreated r -> settings = true;
+            case MetadataRecord.ClientQuotaSet r -> {}
             case MetadataRecord.BrokerRegistered r -> {}
             case MetadataRecord.AclCreated r -> {}
             case MetadataRecord.AclDeleted r -> {}

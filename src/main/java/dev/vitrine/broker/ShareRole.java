@@ -4,6 +4,7 @@ import dev.vitrine.broker.api.EndOffsets;
 import dev.vitrine.broker.api.Handler;
 import dev.vitrine.broker.api.MetadataView;
 import dev.vitrine.broker.api.ShareApis;
+import dev.vitrine.broker.api.Throttles;
 import dev.vitrine.broker.api.TopicCreation;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.coordinator.StoredRecord;
@@ -69,8 +70,9 @@ final class ShareRole implements StateLog {
                         events);
     }
 
-    List<Handler> handlers(ShareGroups groups) {
-        return ShareApis.all(groups, partitions, coordinator, metadata, replicas, endOffsets);
+    List<Handler> handlers(ShareGroups groups, Throttles throttles) {
+        return ShareApis.all(
+                groups, partitions, coordinator, metadata, replicas, throttles, endOffsets);
     }
 
     StateStore store() {

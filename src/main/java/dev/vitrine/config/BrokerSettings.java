@@ -131,6 +131,15 @@ public final class BrokerSettings {
     public static final Setting PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS =
             of("producer.id.expiration.check.interval.ms");
     public static final Setting PRODUCER_ID_EXPIRATION_MS = of("producer.id.expiration.ms");
+    public static final Setting QUOTA_WINDOW_NUM = of("quota.window.num");
+    public static final Setting QUOTA_WINDOW_SIZE_SECONDS = of("quota.window.size.seconds");
+    public static final Setting REPLICATION_QUOTA_WINDOW_NUM = of("replication.quota.window.num");
+    public static final Setting REPLICATION_QUOTA_WINDOW_SIZE_SECONDS =
+            of("replication.quota.window.size.seconds");
+    public static final Setting LEADER_REPLICATION_THROTTLED_RATE =
+            of("leader.replication.throttled.rate");
+    public static final Setting FOLLOWER_REPLICATION_THROTTLED_RATE =
+            of("follower.replication.throttled.rate");
     public static final Setting REPLICA_FETCH_BACKOFF_MS = of("replica.fetch.backoff.ms");
     public static final Setting REPLICA_FETCH_MAX_BYTES = of("replica.fetch.max.bytes");
     public static final Setting REPLICA_FETCH_MIN_BYTES = of("replica.fetch.min.bytes");

@@ -25,6 +25,8 @@ public final class TopicSettings {
     public static final Setting FILE_DELETE_DELAY_MS = of("file.delete.delay.ms");
     public static final Setting FLUSH_MESSAGES = of("flush.messages");
     public static final Setting FLUSH_MS = of("flush.ms");
+    public static final Setting FOLLOWER_REPLICATION_THROTTLED_REPLICAS =
+            of("follower.replication.throttled.replicas");
     public static final Setting INDEX_INTERVAL_BYTES = of("index.interval.bytes");
     public static final Setting INTERNAL_SEGMENT_BYTES = of("internal.segment.bytes");
     public static final Setting LEADER_REPLICATION_THROTTLED_REPLICAS =

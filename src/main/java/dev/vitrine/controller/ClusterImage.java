@@ -2,6 +2,7 @@ package dev.vitrine.controller;
 
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Invariant;
+import dev.vitrine.quota.QuotaTable;
 import dev.vitrine.security.Acls;
 import dev.vitrine.security.ScramUsers;
 
@@ -34,6 +35,8 @@ public final class ClusterImage {
 
     private final SortedMap<ResourceType, SortedMap<String, SortedMap<String, String>>> configs =
             new TreeMap<>();
+
+    private final QuotaTable quotas = new QuotaTable();
 
     /// The level of every feature that is enabled.
     private final SortedMap<String, Integer> features = new TreeMap<>();
@@ -148,6 +151,10 @@ public final class ClusterImage {
         return scramUsers;
     }
 
+    public QuotaTable quotas() {
+        return quotas;
+    }
+
     /// The levels of the enabled features, by name.
     public SortedMap<String, Integer> featureLevels() {
         return Collections.unmodifiableSortedMap(features);
@@ -219,6 +226,7 @@ public final class ClusterImage {
             case MetadataRecord.TopicDeleted r -> replayTopicDeleted(r);
             case MetadataRecord.PartitionCreated r -> replayPartitionCreated(r);
             case MetadataRecord.PartitionChanged r -> replayPartitionChanged(r);
+            case MetadataRecord.ClientQuotaSet r -> quotas.replay(r.entity(), r.key(), r.value());
             case MetadataRecord.ConfigSet r -> replayConfigSet(r);
             case MetadataRecord.FeatureLevel r -> {
                 if (r.level() == 0) {

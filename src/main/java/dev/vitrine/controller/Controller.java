@@ -361,6 +361,7 @@ public final class Controller {
                     case Request.CreateTopics r -> topics.decideCreate(r);
                     case Request.DeleteTopics r -> deletions.decide(r);
                     case Request.CreatePartitions r -> topics.decideGrowth(r);
+                    case Request.AlterQuotas r -> new QuotaDecisions(image.quotas()).decideAlter(r);
                     case Request.AlterConfigs r -> {
                         Decision<List<Request.AlterConfigs.Outcome>> altered =
                                 configs.decideAlter(r);

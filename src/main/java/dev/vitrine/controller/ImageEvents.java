@@ -63,6 +63,9 @@ public final class ImageEvents {
                                     r.resourceText(),
                                     r.key(),
                                     Secrets.shown(r.key(), r.value())));
+            case MetadataRecord.ClientQuotaSet r ->
+                    events.accept(
+                            new Event.QuotaChanged(node, atMs, r.entity(), r.key(), r.valueText()));
             case MetadataRecord.FeatureLevel r ->
                     events.accept(
                             new Event.FeatureLevelChanged(node, atMs, r.feature(), r.level()));

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 
 import dev.vitrine.config.Secrets;
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.ReasonText;
 import dev.vitrine.security.Acl;
@@ -21,6 +22,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -58,6 +60,7 @@ import java.util.stream.Collectors;
             name = "ScramCredentialDeleted"),
     @JsonSubTypes.Type(value = MetadataRecord.PartitionCreated.class, name = "PartitionCreated"),
     @JsonSubTypes.Type(value = MetadataRecord.PartitionChanged.class, name = "PartitionChanged"),
+    @JsonSubTypes.Type(value = MetadataRecord.ClientQuotaSet.class, name = "ClientQuotaSet"),
     @JsonSubTypes.Type(value = MetadataRecord.ConfigSet.class, name = "ConfigSet"),
     @JsonSubTypes.Type(value = MetadataRecord.FeatureLevel.class, name = "FeatureLevel"),
     @JsonSubTypes.Type(
@@ -324,6 +327,26 @@ public sealed interface MetadataRecord {
                 case CLIENT_METRICS -> "the metrics subscription " + resource;
                 case GROUP -> "group " + resource;
             };
+        }
+    }
+
+    /// A quota of clients was set, or removed when the value is null.
+    record ClientQuotaSet(QuotaEntity entity, String key, @Nullable Double value)
+            implements MetadataRecord {
+        @Override
+        public String text() {
+            return "the quota "
+                    + key
+                    + " of "
+                    + entity.text()
+                    + (value == null ? " is removed" : " is set to " + valueText());
+        }
+
+        /// Without an exponent, and without decimals that are 0.
+        @Nullable String valueText() {
+            return value == null
+                    ? null
+                    : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
         }
     }
 

@@ -6,6 +6,7 @@ import dev.vitrine.security.Acl;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -295,6 +296,19 @@ public sealed interface Request<R> {
         public record Outcome(Errors error, @Nullable String message) {
             public static final Outcome DONE = new Outcome(Errors.NONE, null);
         }
+    }
+
+    /// Sets and removes quotas of clients (AlterClientQuotas, KIP-546).
+    record AlterQuotas(List<AlterQuotas.Entry> entries, boolean validateOnly)
+            implements Request<List<AlterQuotas.Outcome>> {
+        /// @param entity the names by entity type, not checked yet; null for the default
+        public record Entry(ClientQuotaEntity entity, List<AlterQuotas.Change> changes) {}
+
+        /// @param value null removes the quota
+        public record Change(String key, @Nullable Double value) {}
+
+        /// One for each entity.
+        public record Outcome(ClientQuotaEntity entity, Errors error, @Nullable String message) {}
     }
 
     // ---- features -------------------------------------------------------------------------------

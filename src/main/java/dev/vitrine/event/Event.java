@@ -567,6 +567,63 @@ public sealed interface Event {
             int node, long atMs, String group, String topic, int partition, long startOffset)
             implements Event {}
 
+    // ---- quotas --------------------------------------------------------------------------------
+
+    /// A quota of clients was set, or removed when the value is null. Each node tells it as it
+    /// applies it.
+    record QuotaChanged(int node, long atMs, QuotaEntity entity, String key, @Nullable String value)
+            implements Event {
+        public Message message() {
+            return value == null
+                    ? Message.of("the quota %s of %s is removed", key, entity.text())
+                    : Message.of("the quota %s of %s is set to %s", key, entity.text(), value);
+        }
+    }
+
+    /// A client is over its quota. The answer that follows asks it to pause, and this broker reads
+    /// nothing from the connection for that time.
+    ///
+    /// @param entity whose quota applies
+    /// @param key `producer_byte_rate` or `consumer_byte_rate`
+    /// @param limit the quota, in bytes a second
+    record ClientThrottled(
+            int node,
+            long atMs,
+            long connection,
+            String clientId,
+            QuotaEntity entity,
+            String key,
+            long limit,
+            int throttleMs)
+            implements Event {
+        /// The same with another name for its client.
+        public ClientThrottled of(String client) {
+            return new ClientThrottled(
+                    node, atMs, connection, client, entity, key, limit, throttleMs);
+        }
+
+        /// What it is over.
+        public Message quota() {
+            return Message.of("the quota %s=%s of %s", key, limit, entity.text());
+        }
+    }
+
+    /// A follower that is not in sync gets no records now, because this node is over its limit for
+    /// replication. The node is the leader or the follower. While that lasts, it tells it about
+    /// once a second.
+    ///
+    /// @param setting the name of the limit
+    /// @param limit in bytes a second
+    record ReplicationThrottled(
+            int node,
+            long atMs,
+            String topic,
+            int partition,
+            int follower,
+            String setting,
+            long limit)
+            implements Event {}
+
     // ---- transactions --------------------------------------------------------------------------
 
     /// The state of a transactional id, told by its coordinator when it has changed and when the
@@ -811,8 +868,8 @@ public sealed interface Event {
     /// @param records how many there are, without markers; 0 in recordings of version 3. For
     ///   Produce how many it acknowledges; 0 up to version 8
     /// @param error Kafka's name of the first error in it, or `NONE`
-/// @param injected whether a fault chose the error, and the request was not handled
-record ResponseSent(
+    /// @param injected whether a fault chose the error, and the request was not handled
+    record ResponseSent(
             int node,
             long atMs,
             long connection,
@@ -822,7 +879,10 @@ record ResponseSent(
             int correlationId,
             int bytes,
             int recordBytes,
-            int records, String error, boolean injected) implements Event {
+            int records,
+            String error,
+            boolean injected)
+            implements Event {
         /// The `error` of an answer without one.
         public static final String NO_ERROR = "NONE";
 
@@ -843,12 +903,39 @@ record ResponseSent(
                             api,
                             correlationId,
                             bytes,
-                            recordBytes, records, error, injected); }
+                            recordBytes,
+                            records,
+                            error,
+                            injected);
+        }
 
-/// The answer to a request that was handled.
-public ResponseSent(int node, long atMs, long connection, int toNode, String clientId, String api, int correlationId, int bytes, int recordBytes, int records, String error) {
- this(node, atMs, connection, toNode, clientId, api, correlationId, bytes, recordBytes, records, error, false);
-}
+        /// The answer to a request that was handled.
+        public ResponseSent(
+                int node,
+                long atMs,
+                long connection,
+                int toNode,
+                String clientId,
+                String api,
+                int correlationId,
+                int bytes,
+                int recordBytes,
+                int records,
+                String error) {
+            this(
+                    node,
+                    atMs,
+                    connection,
+                    toNode,
+                    clientId,
+                    api,
+                    correlationId,
+                    bytes,
+                    recordBytes,
+                    records,
+                    error,
+                    false);
+        }
 
         /// One without records.
         public ResponseSent(

@@ -114,7 +114,7 @@ public record SettingChange(ChangeableSetting setting, String value) {
             case Administrator.Owner.Broker _, Administrator.Owner.AllBrokers _ ->
                     setting.owner() == Owner.BROKERS;
             case Administrator.Owner.Producer(String name) -> is(Owner.PRODUCER, name);
-            case Administrator.Owner.Group _ -> false;
+            case Administrator.Owner.Group _, Administrator.Owner.Clients _ -> false;
         };
     }
 

@@ -33,7 +33,7 @@ public enum Sign {
     COUNTDOWN("the clock on a follower, broker or member whose time runs out, or has run out"),
     BARRIER("a request or an answer that is held, cut or lost"),
     ANSWER("what a broker answered to a producer"),
-INJECTED("the note on a client that got an injected error in the last ten seconds"),
+    INJECTED("the note on a client that got an injected error in the last ten seconds"),
     ACKS("the copies that a producer waits for; shown only while a text refers to them"),
     TOLD_OFFSET("the offset that a producer knows for its last record"),
     KEPT("the records that a producer keeps until it has an answer"),
@@ -44,6 +44,11 @@ INJECTED("the note on a client that got an injected error in the last ten second
     LINGERING("the batch that fills in a producer, with the time that is left"),
     BATCH_COSTS("what a producer's batches cost since its start: requests, bytes and time"),
     BATCH_BYTES("the bar for the size of a stored batch, against its size without compression"),
+    LOAD(
+            "a producer's part of all bytes that the producers on the stage have sent; shown only"
+                    + " while a text refers to it"),
+    QUOTA("the quota of a client; that it has none is shown only while a text refers to it"),
+    THROTTLED("the words at a client or a follower that a broker slows down"),
     HIGH_WATERMARK("the line of the high watermark"),
     LAST_STABLE_OFFSET("the line of the last stable offset"),
     COMMITTED("the flag at a group's committed offset"),

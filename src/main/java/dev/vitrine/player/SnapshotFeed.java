@@ -72,7 +72,9 @@ public final class SnapshotFeed implements AutoCloseable {
     }
 
     private static boolean isTraffic(Event event) {
-        return event instanceof Event.RequestReceived || event instanceof Event.ResponseSent;
+        return event instanceof Event.RequestReceived
+                || event instanceof Event.ResponseSent
+                || event instanceof Event.ClientThrottled;
     }
 
     /// The state after all events before the call.

@@ -178,6 +178,8 @@ public final class Projector implements Copyable {
                 runs.transactionChanged(e);
             }
             case Event.TransactionalIdExpired e -> transactions.expired(e);
+            case Event.QuotaChanged e -> nodes.quotaChanged(e);
+            case Event.ClientThrottled _, Event.ReplicationThrottled _ -> {}
             case Event.ReadReplicaNamed e -> clients.sentToReplica(e);
             case Event.ClientConnected e -> {
                 if (!names.follows(e.node(), e.connection())) {

@@ -2,6 +2,7 @@ package dev.vitrine.tools;
 
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.GroupSettings;
+import dev.vitrine.config.QuotaKey;
 import dev.vitrine.config.Setting;
 import dev.vitrine.config.TopicSettings;
 
@@ -40,7 +41,8 @@ public final class LessonOptions {
                             + " print.headers print.key print.offset print.partition"
                             + " print.timestamp print.value");
 
-    private static final List<String> ENTITY_TYPES = List.of("topics", "brokers", "groups");
+    private static final List<String> ENTITY_TYPES =
+            List.of("topics", "brokers", "groups", "clients", "users");
 
     /// A setting of a broker or group with another type can name a file, a class or an address.
     private static final List<Setting.Type> PLAIN_TYPES =
@@ -192,13 +194,14 @@ public final class LessonOptions {
     private static void checkSetting(String assignment) {
         String name = assignment.split("=", 2)[0];
         if (!TopicSettings.ALL.containsKey(name)
+                && !QuotaKey.ENFORCED.contains(name)
                 && !isPlain(BrokerSettings.ALL, name)
                 && !isPlain(GroupSettings.ALL, name)) {
             throw new IllegalArgumentException(
                     "a command in a lesson cannot set \""
                             + name
-                            + "\": only settings of topics, and numbers and switches of brokers and"
-                            + " groups");
+                            + "\": only settings of topics, quotas, and numbers and switches of"
+                            + " brokers and groups");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.vitrine.workload;
 
 import dev.vitrine.env.Clock;
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.workload.NewOffsets.Position;
 
 import org.apache.kafka.clients.admin.Admin;
@@ -21,6 +22,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -70,6 +73,9 @@ public final class Administrator implements AutoCloseable {
 
         record Group(String name) implements Owner {}
 
+        /// The clients of a user, or those with a client id. Their settings are quotas.
+        record Clients(QuotaEntity entity) implements Owner {}
+
         /// A producer of the app. The cluster does not know its settings.
         record Producer(String name) implements Owner {}
 
@@ -79,6 +85,7 @@ public final class Administrator implements AutoCloseable {
                 case Broker(int id) -> "broker " + id;
                 case AllBrokers() -> "all brokers";
                 case Group(String name) -> "group " + name;
+                case Clients(QuotaEntity entity) -> entity.text();
                 case Producer(String name) -> "producer " + name;
             };
         }
@@ -322,13 +329,31 @@ public final class Administrator implements AutoCloseable {
     /// @param value null for the default
     /// @throws WorkloadException with Kafka's error message when it is rejected
     public void set(Owner owner, String name, @Nullable String value) {
+        String trouble = "cannot change " + name + " of " + owner.text();
+        if (owner instanceof Owner.Clients(QuotaEntity entity)) {
+            answer(trouble, admin().alterClientQuotas(List.of(quota(entity, name, value))).all());
+            return;
+        }
         AlterConfigOp change =
                 new AlterConfigOp(
                         new ConfigEntry(name, value == null ? "" : value),
                         value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET);
         answer(
-                "cannot change " + name + " of " + owner.text(),
+                trouble,
                 admin().incrementalAlterConfigs(Map.of(resource(owner), List.of(change))).all());
+    }
+
+    private static ClientQuotaAlteration quota(
+            QuotaEntity entity, String key, @Nullable String value) {
+        Map<String, @Nullable String> names = new TreeMap<>();
+        entity.parts()
+                .forEach((type, name) ->
+                        names.put(type, name.equals(QuotaEntity.DEFAULT) ? null : name));
+        return new ClientQuotaAlteration(
+                new ClientQuotaEntity(names),
+                List.of(
+                        new ClientQuotaAlteration.Op(
+                                key, value == null ? null : Double.valueOf(value))));
     }
 
     private static ConfigResource resource(Owner owner) {
@@ -338,7 +363,7 @@ public final class Administrator implements AutoCloseable {
                     new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
             case Owner.AllBrokers() -> new ConfigResource(ConfigResource.Type.BROKER, "");
             case Owner.Group(String name) -> new ConfigResource(ConfigResource.Type.GROUP, name);
-            case Owner.Producer _ ->
+            case Owner.Producer _, Owner.Clients _ ->
                     throw new WorkloadException("the cluster has no settings of " + owner.text());
         };
     }

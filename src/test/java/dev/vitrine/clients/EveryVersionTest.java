@@ -2,6 +2,7 @@ package dev.vitrine.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.wire.Frames;
 
@@ -19,7 +20,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -32,14 +34,20 @@ import java.util.List;
 /// Every API in every version that a broker advertises is answered in that version, whatever it is
 /// asked.
 class EveryVersionTest {
-    @Test
-    void everyAdvertisedVersionIsAnsweredAndNoNodeFails() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void everyAdvertisedVersionIsAnsweredAndNoNodeFails(boolean withChosenError) throws Exception {
         try (LiveCluster kafka = LiveCluster.of(1)) {
             kafka.createTopic("orders", 1, 1);
             int port = kafka.now().node(1).brokerPort();
             List<String> unanswered = new ArrayList<>();
             for (ApiVersion served : advertised(port)) {
                 ApiKeys api = ApiKeys.forId(served.apiKey());
+                if (withChosenError) {
+                    kafka.cluster
+                            .apply(Fault.parse("fail " + api.name() + " test->1 REQUEST_TIMED_OUT"))
+                            .join();
+                }
                 short oldest = (short) Math.max(served.minVersion(), api.oldestVersion());
                 for (short version = oldest; version <= served.maxVersion(); version++) {
                     for (ApiMessage body : requests(api, version)) {

@@ -3,6 +3,7 @@ package dev.vitrine.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.Reason;
 
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,15 @@ class MetadataRecordTest {
                 Arguments.of(
                         new MetadataRecord.FeatureLevel("metadata.version", 33),
                         "feature metadata.version is at level 33"),
+                Arguments.of(
+                        new MetadataRecord.ClientQuotaSet(
+                                new QuotaEntity("ann", "", null), "producer_byte_rate", 1e7),
+                        "the quota producer_byte_rate of user=ann, client-id=<default> is set to"
+                                + " 10000000"),
+                Arguments.of(
+                        new MetadataRecord.ClientQuotaSet(
+                                new QuotaEntity(null, "shop", null), "consumer_byte_rate", null),
+                        "the quota consumer_byte_rate of client-id=shop is removed"),
                 Arguments.of(
                         new MetadataRecord.FeatureLevel("metadata.version", 0),
                         "feature metadata.version is off"),

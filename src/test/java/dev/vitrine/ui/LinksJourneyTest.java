@@ -87,6 +87,18 @@ final class LinksJourneyTest {
         open.robot.type(KeyCode.ESCAPE);
     }
 
+    @Test
+    void anErrorIsChosenAndTakenBack() {
+        Fault fail = Fault.parse("fail PRODUCE clients->any NOT_ENOUGH_REPLICAS");
+        open.robot.clickOn("#time-links");
+        open.robot.clickOn("#links-error");
+        open.robot.clickOn("#fail-always");
+        Await.until("it is in effect", () -> faults().contains(fail));
+
+        open.robot.push(KeyCode.SHORTCUT, KeyCode.Z);
+        Await.until("it has ended", () -> !faults().contains(fail));
+    }
+
     private static void focus(String id) {
         Fx.on(() -> {
             open.window().scene().lookup(id).requestFocus();

@@ -27,11 +27,10 @@ import java.util.List;
 ///   NO_REASSIGNMENT_IN_PROGRESS.
 /// - Version 1 (KIP-860) can forbid a change of the replication factor: INVALID_REPLICATION_FACTOR.
 /// - An error of the whole request is repeated for each partition.
-/// - Replicas are copied as fast as followers fetch: throttles can be set and have no effect.
+/// - Replicas are copied as fast as followers fetch, unless a throttle is set.
 public final class AlterPartitionReassignmentsApi implements Handler {
     public static final ApiSupport SUPPORT =
-            ApiSupport.simplified(
-                    ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 0, 1, "throttles have no effect");
+            ApiSupport.real(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 0, 1);
 
     private final Controller controller;
 

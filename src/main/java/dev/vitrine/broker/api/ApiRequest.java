@@ -34,6 +34,7 @@ public final class ApiRequest {
     private boolean answered;
     private Errors refusal = Errors.NONE;
     private Runnable whenAbandoned = () -> {};
+    private int throttleMs;
 
     /// @param address where the client connected from, `127.0.0.1:43210`
     public ApiRequest(
@@ -63,10 +64,13 @@ public final class ApiRequest {
         return clientId == null ? "" : clientId;
     }
 
-    /// Whether it comes from the application itself, for example from the audit of a lesson. Those clients are not shown, so they get no chosen errors and have no quotas.
-public boolean isOfObserver() { return clientId().startsWith("vitrine."); }
+    /// Whether it comes from the application itself, for example from the audit of a lesson. Those
+    /// clients are not shown, so they get no chosen errors and have no quotas.
+    public boolean isOfObserver() {
+        return clientId().startsWith("vitrine.");
+    }
 
-/// The client's host as in group descriptions, `/127.0.0.1`.
+    /// The client's host as in group descriptions, `/127.0.0.1`.
     public String host() {
         return "/" + hostAddress();
     }
@@ -151,6 +155,16 @@ public boolean isOfObserver() { return clientId().startsWith("vitrine."); }
     /// The error for which the connection is closed; `NONE` if there is none to report.
     public Errors refusal() {
         return refusal;
+    }
+
+    /// Keeps the connection muted for a while after the answer.
+    void throttle(int ms) {
+        throttleMs = ms;
+    }
+
+    /// 0 if the client is not throttled.
+    public int throttleMs() {
+        return throttleMs;
     }
 
     /// Sets the action to run if the client disconnects before the answer.

@@ -35,6 +35,7 @@ public final class ControllerApis {
                 new ElectLeadersApi(controller),
                 new AlterPartitionReassignmentsApi(controller),
                 new ListPartitionReassignmentsApi(controller),
+                new AlterClientQuotasApi(controller),
                 new AlterConfigsApi(controller),
                 new IncrementalAlterConfigsApi(controller),
                 new UpdateFeaturesApi(controller),

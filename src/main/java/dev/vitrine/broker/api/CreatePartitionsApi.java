@@ -24,7 +24,7 @@ import java.util.List;
 /// - Left out: controller mutation quotas.
 public final class CreatePartitionsApi implements Handler {
     public static final ApiSupport SUPPORT =
-            ApiSupport.simplified(ApiKeys.CREATE_PARTITIONS, 0, 3, "no quotas");
+            ApiSupport.simplified(ApiKeys.CREATE_PARTITIONS, 0, 3, "no mutation quotas");
 
     private final Controller controller;
 

@@ -38,7 +38,8 @@ public final class CreateTopicsApi implements Handler {
                     ApiKeys.CREATE_TOPICS,
                     2,
                     7,
-                    "no policies or quotas; only the topic settings that the engine knows");
+                    "no policies or mutation quotas; only the topic settings that the engine"
+                            + " knows");
 
     private static final byte DYNAMIC_TOPIC = 1;
     private static final byte DYNAMIC_DEFAULT_BROKER = 3;

@@ -27,7 +27,7 @@ import java.util.List;
 /// - Left out: controller mutation quotas (KIP-599).
 public final class DeleteTopicsApi implements Handler {
     public static final ApiSupport SUPPORT =
-            ApiSupport.simplified(ApiKeys.DELETE_TOPICS, 1, 6, "no quotas");
+            ApiSupport.simplified(ApiKeys.DELETE_TOPICS, 1, 6, "no mutation quotas");
 
     private final Controller controller;
 

@@ -1,25 +1,31 @@
 package dev.vitrine.broker.api;
 
+import dev.vitrine.event.QuotaEntity;
+import dev.vitrine.quota.QuotaTable;
+
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData.ComponentData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
+import org.apache.kafka.common.message.DescribeClientQuotasResponseData.EntityData;
+import org.apache.kafka.common.message.DescribeClientQuotasResponseData.EntryData;
+import org.apache.kafka.common.message.DescribeClientQuotasResponseData.ValueData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// DescribeClientQuotas (KIP-546): how much clients may send and receive. No quotas can be set, so
-/// a valid filter matches nothing.
+/// DescribeClientQuotas (KIP-546): how much clients may send and receive.
 ///
 /// - A filter has at most one component for each entity type: `user`, `client-id`, or `ip` alone.
 ///   Another type is UNSUPPORTED_VERSION, any other error INVALID_REQUEST.
+/// - A strict filter matches only entities without other types.
 /// - Only a component with an exact match has a match string.
 public final class DescribeClientQuotasApi implements Handler {
-    private static final String USER = "user";
-    private static final String CLIENT_ID = "client-id";
-    private static final String IP = "ip";
 
     private static final byte EXACT = 0;
     private static final byte DEFAULT = 1;
@@ -28,6 +34,12 @@ public final class DescribeClientQuotasApi implements Handler {
     /// The error of an invalid filter.
     private record FilterError(Errors error, String message) {}
 
+    private final QuotaTable quotas;
+
+    public DescribeClientQuotasApi(QuotaTable quotas) {
+        this.quotas = quotas;
+    }
+
     @Override
     public ApiSupport support() {
         return ApiSupport.real(ApiKeys.DESCRIBE_CLIENT_QUOTAS, 0, 1);
@@ -35,15 +47,51 @@ public final class DescribeClientQuotasApi implements Handler {
 
     @Override
     public void handle(ApiRequest call) {
-        FilterError filterError =
-                rejection(call.body(DescribeClientQuotasRequestData.class).components());
+        DescribeClientQuotasRequestData filter = call.body(DescribeClientQuotasRequestData.class);
+        FilterError filterError = rejection(filter.components());
         DescribeClientQuotasResponseData body = new DescribeClientQuotasResponseData();
         call.reply(
                 filterError == null
-                        ? body
+                        ? body.setEntries(
+                                quotas.entities().stream()
+                                        .filter(each -> matches(filter, each.parts()))
+                                        .map(this::entry)
+                                        .toList())
                         : body.setErrorCode(filterError.error().code())
                                 .setErrorMessage(filterError.message())
                                 .setEntries(null));
+    }
+
+    private static boolean matches(
+            DescribeClientQuotasRequestData filter, Map<String, String> parts) {
+        return filter.components().stream()
+                        .allMatch(each -> matches(each, parts.get(each.entityType())))
+                && (!filter.strict() || parts.size() == filter.components().size());
+    }
+
+    private static boolean matches(ComponentData component, @Nullable String name) {
+        return name != null
+                && (component.matchType() == SPECIFIED
+                        || Objects.equals(onWire(name), component.match()));
+    }
+
+    private static @Nullable String onWire(String name) {
+        return name.equals(QuotaEntity.DEFAULT) ? null : name;
+    }
+
+    private EntryData entry(QuotaEntity entity) {
+        EntryData entry = new EntryData();
+        new TreeMap<>(entity.parts())
+                .forEach((type, name) ->
+                        entry.entity()
+                                .add(
+                                        new EntityData()
+                                                .setEntityType(type)
+                                                .setEntityName(onWire(name))));
+        quotas.of(entity)
+                .forEach((key, value) ->
+                        entry.values().add(new ValueData().setKey(key).setValue(value)));
+        return entry;
     }
 
     private static @Nullable FilterError rejection(List<ComponentData> filter) {
@@ -57,7 +105,7 @@ public final class DescribeClientQuotasApi implements Handler {
                 return invalid(
                         "Entity type " + type + " cannot appear more than once in the filter.");
             }
-            if (!List.of(USER, CLIENT_ID, IP).contains(type)) {
+            if (!QuotaEntity.TYPES.contains(type)) {
                 return new FilterError(
                         Errors.UNSUPPORTED_VERSION, "Unsupported entity type " + type);
             }
@@ -67,7 +115,7 @@ public final class DescribeClientQuotasApi implements Handler {
             }
             types.add(type);
         }
-        return types.contains(IP) && types.size() > 1
+        return types.contains(QuotaEntity.IP) && types.size() > 1
                 ? invalid(
                         "Invalid entity filter component combination. IP filter component should"
                                 + " not be used with user or clientId filter component.")

@@ -37,24 +37,33 @@ import java.util.function.Function;
 /// - Diverging epochs (KIP-595, version 12), leader hints (KIP-951, version 16).
 /// - From version 11 on followers serve consumers too, up to their own high watermark, and the
 ///   leader names a follower in the consumer's rack (KIP-392).
+/// - A consumer over its quota gets an empty answer, and must pause. A throttled follower gets no
+///   records.
 /// - An answer contains only whole batches; Kafka fills it up with the beginning of the next one.
 public final class FetchApi implements Handler {
     private static final byte READ_UNCOMMITTED = 0;
     private static final byte READ_COMMITTED = 1;
 
-private static final List<Errors> SESSION_ERRORS = List.of(Errors.FETCH_SESSION_ID_NOT_FOUND, Errors.INVALID_FETCH_SESSION_EPOCH, Errors.FETCH_SESSION_TOPIC_ID_ERROR);
+    private static final List<Errors> SESSION_ERRORS =
+            List.of(
+                    Errors.FETCH_SESSION_ID_NOT_FOUND,
+                    Errors.INVALID_FETCH_SESSION_EPOCH,
+                    Errors.FETCH_SESSION_TOPIC_ID_ERROR);
 
     private final MetadataView metadata;
     private final Replicas replicas;
+    private final Throttles throttles;
     private final Buffers buffers;
     private final FetchSessions sessions;
     private final int maxBytes;
     private final boolean selectsReplicas;
 
-    public FetchApi(MetadataView metadata, Replicas replicas, Environment env) {
+    public FetchApi(
+            MetadataView metadata, Replicas replicas, Throttles throttles, Environment env) {
         Settings settings = metadata.started();
         this.metadata = metadata;
         this.replicas = replicas;
+        this.throttles = throttles;
         this.buffers = env.buffers();
         this.sessions =
                 new FetchSessions(
@@ -100,31 +109,44 @@ private static final List<Errors> SESSION_ERRORS = List.of(Errors.FETCH_SESSION_
         }
     }
 
-    /// A consumer looks for most errors at the partitions, also at those that only its session names.
-@Override
-public void fail(ApiRequest call, Errors error) {
-  FetchRequestData request = call.body(FetchRequestData.class);
-  if (!SESSION_ERRORS.contains(error)
-      && FetchScope.open(sessions, metadata, request, call.version() >= 13, false) instanceof FetchScope.Opening.Open(FetchScope scope)) {
-    call.reply(scope.answer(scope.requested().stream().map(each -> new FetchScope.PartitionResult(each, FetchRound.rejection(each, error))).toList()));
-  } else {
-    call.reply(new FetchResponseData().setErrorCode(error.code()));
-  }
-}
+    /// A consumer looks for most errors at the partitions, also at those that only its session
+    /// names.
+    @Override
+    public void fail(ApiRequest call, Errors error) {
+        FetchRequestData request = call.body(FetchRequestData.class);
+        if (!SESSION_ERRORS.contains(error)
+                && FetchScope.open(sessions, metadata, request, call.version() >= 13, false)
+                        instanceof FetchScope.Opening.Open(FetchScope scope)) {
+            call.reply(
+                    scope.answer(
+                            scope.requested().stream()
+                                    .map(each ->
+                                            new FetchScope.PartitionResult(
+                                                    each, FetchRound.rejection(each, error)))
+                                    .toList()));
+        } else {
+            call.reply(new FetchResponseData().setErrorCode(error.code()));
+        }
+    }
 
-private FetchRound.ReadParameters parameters(ApiRequest call, FetchRequestData request) {
+    private FetchRound.ReadParameters parameters(ApiRequest call, FetchRequestData request) {
         boolean inTag = call.version() >= 15;
         int replicaId = inTag ? request.replicaState().replicaId() : request.replicaId();
         boolean knowsFollowers = call.version() >= 11;
+        int bytesMax =
+                replicaId < 0 && throttles.mayLimit(call)
+                        ? Math.min(maxBytes, throttles.fetchBytesMax(call))
+                        : maxBytes;
         return new FetchRound.ReadParameters(
                 replicaId,
                 inTag ? request.replicaState().replicaEpoch() : -1,
                 replicaId >= 0 || !knowsFollowers,
                 request.isolationLevel() == READ_COMMITTED,
-                Math.min(request.maxBytes(), maxBytes),
+                Math.min(request.maxBytes(), bytesMax),
                 call.version() >= 16,
                 new ReadReplicas(
-                        metadata, selectsReplicas && knowsFollowers ? request.rackId() : ""));
+                        metadata, selectsReplicas && knowsFollowers ? request.rackId() : ""),
+                throttles.leader());
     }
 
     /// Kafka has no error of its own for an unknown isolation level.
@@ -247,6 +269,13 @@ private FetchRound.ReadParameters parameters(ApiRequest call, FetchRequestData r
         private void send(FetchRound round) {
             List<FetchScope.PartitionResult> found = new ArrayList<>(round.found());
             found.addAll(unknown);
+            if (!parameters.fromFollower()
+                    && throttles.mayLimit(call)
+                    && !throttles.admitFetched(call, scope.preview(found))) {
+                call.reply(scope.emptyAnswer().setThrottleTimeMs(call.throttleMs()));
+                round.release();
+                return;
+            }
             FetchResponseData answer = scope.answer(found);
             round.addEndpoints(answer);
             round.onSent(call.clientId());

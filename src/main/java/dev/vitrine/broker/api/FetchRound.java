@@ -3,6 +3,7 @@ package dev.vitrine.broker.api;
 import dev.vitrine.controller.BrokerRegistration;
 import dev.vitrine.env.Buffers;
 import dev.vitrine.log.EpochEnd;
+import dev.vitrine.quota.ReplicationThrottle;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.ReadLimit;
 import dev.vitrine.replica.ReadResult;
@@ -40,7 +41,11 @@ final class FetchRound {
             boolean committedOnly,
             int maxBytes,
             boolean namesLeaders,
-            ReadReplicas readReplicas) {
+            ReadReplicas readReplicas,
+            ReplicationThrottle throttle) {
+        boolean mayBeThrottled() {
+            return throttle.isOn() && fromFollower();
+        }
 
         boolean fromFollower() {
             return replicaId >= 0;
@@ -111,11 +116,12 @@ final class FetchRound {
                 parameters.fromFollower()
                         ? OptionalInt.empty()
                         : parameters.readReplicas.preferred(here, requested.asked().fetchOffset());
-        int limit = Math.min(room, requested.asked().partitionMaxBytes());
+        boolean isHeldBack = parameters.mayBeThrottled() && isHeldBack(here, requested);
+        int limit = isHeldBack ? 0 : Math.min(room, requested.asked().partitionMaxBytes());
         ReadResult read =
                 preferredReplica.isPresent()
                         ? here.readOffsets(expectedEpoch(requested))
-                        : here.read(ask(requested, limit), this::borrow);
+                        : here.read(ask(requested, limit, empty && !isHeldBack), this::borrow);
         urgent |= read.isUrgent() || preferredReplica.isPresent();
         if (read.error() != Errors.NONE) {
             return reject(requested, read.error()).setLogStartOffset(read.logStartOffset());
@@ -143,6 +149,14 @@ final class FetchRound {
         return data;
     }
 
+    /// A follower in the ISR is never throttled: it would hold back the producers.
+    private boolean isHeldBack(Partition here, FetchScope.RequestedPartition requested) {
+        return !here.assignment().isr().contains(parameters.replicaId)
+                && requested.asked().fetchOffset() < here.log().logEndOffset()
+                && parameters.throttle.holdsBack(
+                        requested.topic(), requested.asked().partition(), parameters.replicaId);
+    }
+
     private ByteBuffer borrow(int bytes) {
         borrowed.add(buffers.borrow(bytes));
         return borrowed.getLast();
@@ -162,7 +176,8 @@ final class FetchRound {
                 .toList();
     }
 
-    private ReadResult.Ask ask(FetchScope.RequestedPartition requested, int limit) {
+    private ReadResult.Ask ask(
+            FetchScope.RequestedPartition requested, int limit, boolean atLeastOneBatch) {
         return new ReadResult.Ask(
                 parameters.replicaId,
                 parameters.replicaEpoch,
@@ -171,7 +186,7 @@ final class FetchRound {
                 expectedEpoch(requested),
                 requested.asked().lastFetchedEpoch(),
                 limit,
-                empty,
+                atLeastOneBatch,
                 parameters.leaderOnly,
                 first,
                 parameters.limit());
@@ -242,9 +257,16 @@ final class FetchRound {
         }
     }
 
-    /// Reports the preferred read replicas in an answer that is sent to a client.
+    /// Reports the preferred read replicas in an answer that is sent, and counts the bytes of
+    /// throttled replicas.
     void onSent(String client) {
         for (FetchScope.PartitionResult each : found) {
+            if (parameters.mayBeThrottled() && FetchSession.hasRecords(each.data())) {
+                parameters.throttle.count(
+                        each.requested().topic(),
+                        each.data().partitionIndex(),
+                        each.data().records().sizeInBytes());
+            }
             if (each.data().preferredReadReplica() >= 0) {
                 reportPreferredReplica(client, each);
             }

@@ -197,6 +197,26 @@ final class FetchScope {
         };
     }
 
+    /// An answer of the size that [#answer] would have. It changes no session.
+    FetchResponseData preview(List<PartitionResult> found) {
+        return answer(FetchSessions.NONE, found.stream().filter(this::isNews).toList());
+    }
+
+    private boolean isNews(PartitionResult found) {
+        if (!(kind instanceof Kind.InSession in)) {
+            return true;
+        }
+        FetchSession.Entry entry = in.session.find(found.requested.key);
+        return entry != null && entry.isNews(found.data);
+    }
+
+    /// The answer without any partition. It begins no session, and continues one that exists.
+    FetchResponseData emptyAnswer() {
+        return kind instanceof Kind.InSession
+                ? answer(List.of())
+                : answer(FetchSessions.NONE, List.of());
+    }
+
     private int begin(Kind.BeginsSession begins, List<PartitionResult> found) {
         List<FetchSession.Entry> entries = new ArrayList<>();
         for (PartitionResult each : found) {

@@ -73,20 +73,24 @@ final class FetchSession {
         ///
         /// @return whether it contains anything new for the client
         boolean update(PartitionData answer) {
-            boolean failed = answer.errorCode() != Errors.NONE.code();
-            boolean diverges = answer.divergingEpoch().epoch() >= 0;
-            boolean changed =
-                    failed
-                            || diverges
-                            || hasRecords(answer)
-                            || lastHighWatermark != answer.highWatermark()
-                            || lastLogStartOffset != answer.logStartOffset()
-                            || answer.preferredReadReplica() >= 0;
+            boolean changed = isNews(answer);
             // A client takes no offsets from an error or from a diverging answer. So the next
             // answer must contain the partition again.
-            lastHighWatermark = failed || diverges ? NOT_SENT : answer.highWatermark();
+            lastHighWatermark = failsOrDiverges(answer) ? NOT_SENT : answer.highWatermark();
             lastLogStartOffset = answer.logStartOffset();
             return changed;
+        }
+
+        boolean isNews(PartitionData answer) {
+            return failsOrDiverges(answer)
+                    || hasRecords(answer)
+                    || lastHighWatermark != answer.highWatermark()
+                    || lastLogStartOffset != answer.logStartOffset()
+                    || answer.preferredReadReplica() >= 0;
+        }
+
+        private static boolean failsOrDiverges(PartitionData answer) {
+            return answer.errorCode() != Errors.NONE.code() || answer.divergingEpoch().epoch() >= 0;
         }
     }
 

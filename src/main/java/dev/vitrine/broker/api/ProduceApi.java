@@ -49,6 +49,7 @@ import java.util.function.Consumer;
 ///   request is rejected with TRANSACTIONAL_ID_AUTHORIZATION_FAILED, as in Kafka.
 /// - From version 12 on the first batch of a transaction adds the partition to it. Before, the
 ///   producer must have added it with AddPartitionsToTxn.
+/// - A request over the quota is still stored. Its producer must pause afterwards.
 /// - Unlike Kafka, a temporary cluster limits the size of its logs. Beyond that: POLICY_VIOLATION.
 public final class ProduceApi implements Handler {
     private static final short ZSTD_VERSION_MIN = 7;
@@ -69,13 +70,19 @@ public final class ProduceApi implements Handler {
     private final MetadataView metadata;
     private final Replicas replicas;
     private final Storage storage;
+    private final Throttles throttles;
     private final TransactionalBatchCheck transactionCheck;
 
     public ProduceApi(
-            MetadataView metadata, Replicas replicas, Storage storage, Verification verification) {
+            MetadataView metadata,
+            Replicas replicas,
+            Storage storage,
+            Throttles throttles,
+            Verification verification) {
         this.metadata = metadata;
         this.replicas = replicas;
         this.storage = storage;
+        this.throttles = throttles;
         this.transactionCheck =
                 new TransactionalBatchCheck(new TransactionCheck(metadata, verification));
     }
@@ -326,8 +333,11 @@ public final class ProduceApi implements Handler {
                     fill(slot, rejected);
                 }
             }
+            if (throttles.mayLimit(call)) {
+                throttles.countProduced(call);
+            }
             if (acks != 0) {
-                call.reply(body());
+                call.reply(body().setThrottleTimeMs(call.throttleMs()));
             } else if (failed) {
                 // A request with acks=0 has no answer. Kafka closes the connection instead, so that
                 // the producer looks for the leader again.

@@ -28,11 +28,12 @@ public final class ShareApis {
             ShareCoordinator coordinator,
             MetadataView metadata,
             Replicas replicas,
+            Throttles throttles,
             EndOffsets endOffsets) {
         return List.of(
                 new ShareGroupHeartbeatApi(groups, metadata),
                 new ShareGroupDescribeApi(groups, metadata),
-                new ShareFetchApi(partitions, metadata, replicas),
+                new ShareFetchApi(partitions, metadata, replicas, throttles),
                 new ShareAcknowledgeApi(partitions, metadata),
                 new DescribeShareGroupOffsetsApi(groups, metadata, endOffsets),
                 new AlterShareGroupOffsetsApi(groups, metadata),

@@ -37,6 +37,7 @@ final class ShareFetch {
     private final SharePartitions partitions;
     private final MetadataView metadata;
     private final Replicas replicas;
+    private final Throttles throttles;
     private final int maxBytes;
     private final Countdown parts = new Countdown(this::reply);
     private final Map<SharePartitionKey, SharePartition> readable = new LinkedHashMap<>();
@@ -50,7 +51,8 @@ final class ShareFetch {
             ShareAcknowledgements acknowledgements,
             SharePartitions partitions,
             MetadataView metadata,
-            Replicas replicas) {
+            Replicas replicas,
+            Throttles throttles) {
         this.call = call;
         this.request = call.body(ShareFetchRequestData.class);
         this.session = session;
@@ -58,10 +60,13 @@ final class ShareFetch {
         this.partitions = partitions;
         this.metadata = metadata;
         this.replicas = replicas;
-        this.maxBytes =
+        this.throttles = throttles;
+        int asked =
                 Math.min(
                         request.maxBytes(),
                         metadata.started().intOf(BrokerSettings.FETCH_MAX_BYTES));
+        this.maxBytes =
+                throttles.mayLimit(call) ? Math.min(asked, throttles.fetchBytesMax(call)) : asked;
     }
 
     void begin() {
@@ -195,6 +200,11 @@ final class ShareFetch {
                 .removeIf(each ->
                         !session.onResult(each.getKey(), each.getValue().errorCode() != 0)
                                 && each.getValue().acquiredRecords().isEmpty());
+        boolean isThrottled = throttles.mayLimit(call) && !throttles.admitFetched(call, answer());
+        if (isThrottled) {
+            results.clear();
+        }
+
         acknowledgements
                 .results()
                 .forEach((key, result) ->
@@ -204,7 +214,11 @@ final class ShareFetch {
         if (request.shareSessionEpoch() == ShareSession.CLOSE) {
             partitions.sessions().close(session);
         }
-        call.reply(answer());
+        call.reply(
+                isThrottled
+                        ? answer().setAcquisitionLockTimeoutMs(0)
+                                .setThrottleTimeMs(call.throttleMs())
+                        : answer());
     }
 
     private ShareFetchResponseData answer() {

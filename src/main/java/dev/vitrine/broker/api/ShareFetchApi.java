@@ -18,7 +18,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -26,16 +25,23 @@ import java.util.function.Function;
 ///
 /// - Epoch 0 opens a share session, and -1 closes it. Only leaders serve share groups.
 /// - As in Kafka, the leader does not check that the member is in the group or has the partition.
+/// - A member over its quota gets no records. As in Kafka, those that it has acquired stay locked.
 /// - Version 2 can limit the records exactly (KIP-1206), or only renew locks (KIP-1222).
 public final class ShareFetchApi implements Handler {
     private final SharePartitions partitions;
     private final MetadataView metadata;
     private final Replicas replicas;
+    private final Throttles throttles;
 
-    ShareFetchApi(SharePartitions partitions, MetadataView metadata, Replicas replicas) {
+    ShareFetchApi(
+            SharePartitions partitions,
+            MetadataView metadata,
+            Replicas replicas,
+            Throttles throttles) {
         this.partitions = partitions;
         this.metadata = metadata;
         this.replicas = replicas;
+        this.throttles = throttles;
     }
 
     @Override
@@ -79,7 +85,15 @@ public final class ShareFetchApi implements Handler {
                 acknowledgements.partitions(), opens ? List.of() : forgotten(request))) {
             reject(call, Errors.INVALID_REQUEST);
         } else {
-            new ShareFetch(call, session, acknowledgements, partitions, metadata, replicas).begin();
+            new ShareFetch(
+                            call,
+                            session,
+                            acknowledgements,
+                            partitions,
+                            metadata,
+                            replicas,
+                            throttles)
+                    .begin();
         }
     }
 
@@ -90,7 +104,7 @@ public final class ShareFetchApi implements Handler {
         if (request.groupId() == null || request.memberId() == null) {
             return RequestSummary.about(message, nameOf);
         }
-        SortedSet<SharePartitionKey> keys = new TreeSet<>(acknowledgements(request).partitions());
+        TreeSet<SharePartitionKey> keys = new TreeSet<>(acknowledgements(request).partitions());
         ShareSession session = partitions.sessions().find(request.groupId(), request.memberId());
         if (session != null && request.shareSessionEpoch() > 0) {
             keys.addAll(session.partitions());

@@ -14,6 +14,7 @@ import dev.vitrine.wire.RequestSummary;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 /// Checks the rights of requests before their handlers get them. Nodes have all rights.
 
@@ -89,6 +90,12 @@ public final class Guards {
         @Override
         public RequestSummary.About about(ApiMessage request, Function<Uuid, String> nameOf) {
             return handler.about(request, nameOf);
+        }
+
+        @Override
+        public void fail(ApiRequest call, Errors error) {
+            call.restrictTo(rightsOf(call));
+            handler.fail(call, error);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.vitrine.lesson.expression;
 
+import dev.vitrine.config.QuotaKey;
+import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.Count;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
@@ -7,10 +9,12 @@ import dev.vitrine.projection.snapshot.ClientMetadata;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Throttling;
 
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /// The functions about clients and their requests.
 ///
@@ -53,6 +57,31 @@ record ClientFunctions(Snapshot snapshot, boolean hasProgram) {
         }
         ClientView known = snapshot.client(client);
         return known == null || !known.inApp();
+    }
+
+    private Stream<Throttling.Client> throttlesOf(String client) {
+        return snapshot.throttling().clients().stream()
+                .filter(each -> is(client, each.last().clientId()));
+    }
+
+    Value isThrottled(String client) {
+        return Value.of(throttlesOf(client).anyMatch(Throttling.Client::isPausing));
+    }
+
+    Value throttles(String client) {
+        return Value.of(throttlesOf(client).mapToLong(Throttling.Client::times).sum());
+    }
+
+    Value produceQuota(String name) {
+        ClientView client = snapshot.client(name);
+        Throttling all = snapshot.throttling();
+        QuotaKey key = QuotaKey.PRODUCER_BYTE_RATE;
+        return client == null
+                ? Value.UNKNOWN
+                : all.quotaOf(client, key)
+                        .map(Event.QuotaChanged::value)
+                        .map(value -> Value.of((long) Double.parseDouble(value)))
+                        .orElse(all.dependsOnUser(key) ? Value.UNKNOWN : Value.of(Value.NONE));
     }
 
     Value waitingMs(String client, String api) {

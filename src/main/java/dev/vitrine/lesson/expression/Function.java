@@ -333,6 +333,18 @@ public enum Function {
             API),
     RESPONSE_BYTES(
             "responseBytes", NUMBER, "the bytes of the responses to these requests", CLIENT, API),
+    THROTTLED("throttled", TRUTH, "whether a client has to pause now because of a quota", CLIENT),
+    THROTTLES(
+            "throttles",
+            NUMBER,
+            "how often brokers have asked a client to pause because of a quota",
+            CLIENT),
+    PRODUCE_QUOTA(
+            "produceQuota",
+            NUMBER,
+            "the producer_byte_rate that applies to a client; none without one. While users have"
+                    + " such quotas, it is known only after a throttle",
+            CLIENT),
     STORED_BYTES(
             "storedBytes",
             NUMBER,

@@ -2,8 +2,10 @@ package dev.vitrine.lesson.file;
 
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.GroupSettings;
+import dev.vitrine.config.QuotaKey;
 import dev.vitrine.config.Settings;
 import dev.vitrine.config.TopicSettings;
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.fault.TimeCommand;
@@ -476,6 +478,10 @@ public final class ActionReader {
                     case "broker" ->
                             new Owner.Broker(fields.integerUpTo("broker", symbols.lastNode()));
                     case "group" -> new Owner.Group(fields.text("group"));
+                    case "clientId" ->
+                            new Owner.Clients(new QuotaEntity(null, entityName(fields), null));
+                    case "user" ->
+                            new Owner.Clients(new QuotaEntity(entityName(fields), null, null));
                     case "producer" ->
                             new Owner.Producer(
                                     fields.existingName(
@@ -495,11 +501,20 @@ public final class ActionReader {
         return new Action.Configure(owner, setting, value);
     }
 
+    private static String entityName(SchemaFields fields) {
+        String name = fields.text(fields.chosen());
+        if (name.isEmpty()) {
+            throw fields.wrong(fields.chosen(), "write a name, or " + QuotaEntity.DEFAULT_TEXT);
+        }
+        return name.equals(QuotaEntity.DEFAULT_TEXT) ? QuotaEntity.DEFAULT : name;
+    }
+
     private static Set<String> settings(Owner owner) {
         return switch (owner) {
             case Owner.Topic _ -> TopicSettings.ALL.keySet();
             case Owner.Broker _, Owner.AllBrokers _ -> BrokerSettings.ALL.keySet();
             case Owner.Group _ -> GroupSettings.ALL.keySet();
+            case Owner.Clients _ -> new TreeSet<>(QuotaKey.ENFORCED);
             case Owner.Producer _ -> ProducerPlan.changeableSettings();
         };
     }
@@ -509,6 +524,7 @@ public final class ActionReader {
             case Owner.Topic _ -> Settings.ofTopic(setting, Settings.ofBroker(Map.of()));
             case Owner.Broker _, Owner.AllBrokers _ -> Settings.ofBroker(setting);
             case Owner.Group _ -> {}
+            case Owner.Clients _ -> setting.forEach(QuotaKey::bytesPerSecond);
             case Owner.Producer _ -> ProducerPlan.checkValues(setting);
         }
     }

@@ -279,7 +279,14 @@ public final class ActionSchema {
             choice(
                     "configure",
                     "a setting",
-                    List.of("topic", "broker", "group", "producer", "allBrokers"),
+                    List.of(
+                            "topic",
+                            "broker",
+                            "group",
+                            "producer",
+                            "allBrokers",
+                            "clientId",
+                            "user"),
                     field("topic", new Text(), "Changes a setting of this topic."),
                     field("broker", new Whole(1, BROKERS_MAX), "Changes a setting of this broker."),
                     field("group", new Text(), "Changes a setting of this consumer group."),
@@ -289,6 +296,13 @@ public final class ActionSchema {
                             "Changes a setting of this producer, such as linger.ms. It sends its"
                                     + " batches and starts again."),
                     field("allBrokers", new Bool(), "Changes a setting of all brokers."),
+                    field(
+                            "clientId",
+                            new Text(),
+                            "Changes the quota producer_byte_rate or consumer_byte_rate of this"
+                                + " client id. <default> stands for each client id without a quota"
+                                + " of its own."),
+                    field("user", new Text(), "The same for all clients of this user together."),
                     required("setting", new Text(), "The setting's name in Kafka."),
                     field(
                             "value",

@@ -3,6 +3,7 @@ package dev.vitrine.lesson.file;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Binding;
 import dev.vitrine.lesson.Challenge;
@@ -386,6 +387,12 @@ public final class LessonWriter {
             case Owner.Topic(String name) -> json.put("topic", name);
             case Owner.Broker(int id) -> json.put("broker", id);
             case Owner.Group(String name) -> json.put("group", name);
+            case Owner.Clients(QuotaEntity entity) ->
+                    entity.parts()
+                            .forEach((type, name) ->
+                                    json.put(
+                                            type.equals(QuotaEntity.USER) ? "user" : "clientId",
+                                            QuotaEntity.textOf(name)));
             case Owner.Producer(String name) -> json.put("producer", name);
             case Owner.AllBrokers() -> json.put("allBrokers", true);
         }

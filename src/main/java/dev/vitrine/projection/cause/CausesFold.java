@@ -23,6 +23,7 @@ public final class CausesFold implements Copyable {
     private final ChangeLog changes = new ChangeLog();
     private final NodeCauses nodes = new NodeCauses(changes);
     private final QuorumCauses quorum = new QuorumCauses(changes, nodes);
+    private final ThrottlingFold throttling = new ThrottlingFold(changes);
     private final MetadataCauses metadata;
     private final ReplicaCauses replicas = new ReplicaCauses(changes, nodes);
     private final GroupCauses groups = new GroupCauses(changes);
@@ -33,7 +34,7 @@ public final class CausesFold implements Copyable {
 
     public CausesFold(SettingsFold settings) {
         this.settings = settings;
-        this.metadata = new MetadataCauses(changes, settings);
+        this.metadata = new MetadataCauses(changes, settings, throttling);
         this.errors = new ErrorCauses(changes, settings, metadata);
         this.obstacles = new ObstaclesFold(settings);
         this.timeouts = new TimeoutsFold(settings);
@@ -44,7 +45,7 @@ public final class CausesFold implements Copyable {
     }
 
     public Obstacles obstacles() {
-        return obstacles.view(timeouts.view());
+        return obstacles.view(timeouts.view(), throttling.view());
     }
 
     /// The newest change of that key, [ClusterChange#UNKNOWN] when there is none.
@@ -62,6 +63,7 @@ public final class CausesFold implements Copyable {
 
     public void apply(Event event) {
         timeouts.apply(event);
+        throttling.timePassed(event.atMs());
         switch (event) {
             case Event.NodeStarted e -> nodes.started(e);
             case Event.NodeConfigured e -> settings.configured(e);
@@ -71,6 +73,7 @@ public final class CausesFold implements Copyable {
                 nodes.ended(e);
                 metadata.nodeEnded(e.node());
                 obstacles.nodeEnded(e.node());
+                throttling.nodeEnded(e.node());
             }
             case Event.FaultInjected e -> {
                 obstacles.fault(e, changes.nextSeq());
@@ -98,6 +101,9 @@ public final class CausesFold implements Copyable {
             case Event.LogStartMoved e -> replicas.startMoved(e);
             case Event.LogCompacted e -> replicas.compacted(e);
             case Event.RecordsLost e -> replicas.lost(e);
+            case Event.QuotaChanged e -> metadata.pending(e);
+            case Event.ClientThrottled e -> throttling.throttled(e);
+            case Event.ReplicationThrottled e -> throttling.throttled(e);
             case Event.TransactionChanged e -> transactions.changed(e);
             case Event.GroupMemberJoined e -> groups.joined(e);
             case Event.GroupMemberLeft e -> groups.left(e);
@@ -112,7 +118,10 @@ public final class CausesFold implements Copyable {
                 errors.received(e);
                 obstacles.received(e);
             }
-            case Event.ClientDisconnected e -> errors.disconnected(e);
+            case Event.ClientDisconnected e -> {
+                errors.disconnected(e);
+                throttling.disconnected(e);
+            }
             case Event.ResponseSent e -> {
                 errors.answered(e);
                 obstacles.answered(e);

@@ -1,7 +1,8 @@
 package dev.vitrine.projection.cause;
 
-import dev.vitrine.fault.Route;
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.fault.Route;
 import dev.vitrine.projection.snapshot.ConfigResource;
 
 /// A kind of change of one thing: `new NodeEnded(2)` stands for every end of node 2.
@@ -49,6 +50,8 @@ public sealed interface ChangeKey {
     /// A topic was created or deleted, or got more partitions.
     record TopicChanged(String topic) implements ChangeKey {}
 
+    record QuotaChanged(QuotaEntity entity, String key) implements ChangeKey {}
+
     record SettingChanged(ConfigResource of, String setting) implements ChangeKey {}
 
     // ---- partitions ----------------------------------------------------------------------------
@@ -76,9 +79,9 @@ public sealed interface ChangeKey {
     // ---- clients and groups --------------------------------------------------------------------
 
     /// A fault chose an error for the requests on a route.
-record ErrorChosen(Route route, String error) implements ChangeKey {}
+    record ErrorChosen(Route route, String error) implements ChangeKey {}
 
-record ClientStarted(String client) implements ChangeKey {}
+    record ClientStarted(String client) implements ChangeKey {}
 
     /// A client stopped, or is about to.
     record ClientStopped(String client) implements ChangeKey {}

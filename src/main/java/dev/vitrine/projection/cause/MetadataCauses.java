@@ -31,6 +31,7 @@ final class MetadataCauses implements Copyable {
 
     private final ChangeLog changes;
     private final SettingsFold settings;
+    private final ThrottlingFold throttling;
     private final Map<Integer, List<Event>> pending = new TreeMap<>();
     private final Map<TopicPartition, PartitionChanged> partitions = new TreeMap<>();
 
@@ -40,9 +41,10 @@ final class MetadataCauses implements Copyable {
     private final Map<Integer, Boolean> fenced = new TreeMap<>();
     private long furthest = -1;
 
-    MetadataCauses(ChangeLog changes, SettingsFold settings) {
+    MetadataCauses(ChangeLog changes, SettingsFold settings, ThrottlingFold throttling) {
         this.changes = changes;
         this.settings = settings;
+        this.throttling = throttling;
     }
 
     /// A node that starts again applies the log from its beginning.
@@ -104,6 +106,7 @@ final class MetadataCauses implements Copyable {
                             Message.of("topic %s is deleted", c.topic()),
                             new ChangeKey.TopicDeleted(c.topic()));
                 }
+                case Event.QuotaChanged c -> throttling.quotaChanged(c);
                 case PartitionChanged c -> partition(c, e.why());
                 case Event.ConfigChanged c -> config(c);
                 default -> {}

@@ -12,6 +12,7 @@ import dev.vitrine.projection.snapshot.Obstacles.LinkFault;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
+import dev.vitrine.projection.snapshot.Throttling;
 import dev.vitrine.projection.snapshot.Timeouts;
 
 import java.util.ArrayList;
@@ -23,13 +24,13 @@ import java.util.TreeMap;
 /// Follows the faults of links that are in effect, and the members that wait in a rebalance.
 final class ObstaclesFold implements Copyable {
     /// How long the card of a client shows an injected error.
-private static final long INJECTED_KEPT_MS = 10_000;
+    private static final long INJECTED_KEPT_MS = 10_000;
 
-private final SettingsFold settings;
+    private final SettingsFold settings;
     private final List<LinkFault> faults = new ArrayList<>();
     private final Map<String, Integer> joining = new TreeMap<>();
     private final Map<String, Event.ResponseSent> injected = new TreeMap<>();
-private Obstacles view = Obstacles.NONE;
+    private Obstacles view = Obstacles.NONE;
 
     ObstaclesFold(SettingsFold settings) {
         this.settings = settings;
@@ -59,8 +60,13 @@ private Obstacles view = Obstacles.NONE;
         }
     }
 
-    void answered(Event.ResponseSent e) {if (!injected.isEmpty()) { injected.values().removeIf(each -> e.atMs() - each.atMs() > INJECTED_KEPT_MS); }
-if (e.injected() && injected.size() < SnapshotLimits.CLIENTS_MAX) { injected.put(e.clientId(), e); }
+    void answered(Event.ResponseSent e) {
+        if (!injected.isEmpty()) {
+            injected.values().removeIf(each -> e.atMs() - each.atMs() > INJECTED_KEPT_MS);
+        }
+        if (e.injected() && injected.size() < SnapshotLimits.CLIENTS_MAX) {
+            injected.put(e.clientId(), e);
+        }
 
         if (!joining.isEmpty() && RequestApi.of(e.api()) == RequestApi.JOIN_GROUP) {
             joining.remove(e.clientId());
@@ -78,17 +84,22 @@ if (e.injected() && injected.size() < SnapshotLimits.CLIENTS_MAX) { injected.put
         joining.values().removeIf(each -> each == node);
     }
 
-    Obstacles view(Timeouts timeouts) {
+    Obstacles view(Timeouts timeouts, Throttling throttling) {
         String minInSync = settings.ofBrokers(SettingsFold.MIN_INSYNC_REPLICAS, "1");
         if (!view.linkFaults().equals(faults)
-                || !view.joining().equals(joining) || !view.injected().equals(injected)
+                || !view.joining().equals(joining)
+                || !view.injected().equals(injected)
+                || !view.throttling().equals(throttling)
                 || !view.minInSync().equals(minInSync)
                 || !view.timeouts().equals(timeouts)) {
             view =
                     new Obstacles(
                             List.copyOf(faults),
                             Collections.unmodifiableMap(new TreeMap<>(joining)),
-                            minInSync, timeouts, Collections.unmodifiableMap(new TreeMap<>(injected)));
+                            minInSync,
+                            timeouts,
+                            Collections.unmodifiableMap(new TreeMap<>(injected)),
+                            throttling);
         }
         return view;
     }

@@ -58,6 +58,7 @@ public final class RefusalsFold implements Copyable {
             case Event.RequestReceived e -> received(e);
             case Event.ResponseSent e -> answered(e, found);
             case Event.FrameRefused e -> closed(e, found);
+            case Event.ClientThrottled e -> throttled(e, found);
             case Event.ClientStarted e -> remember(ofApp, e.client());
             case Event.ClientConnected e -> {
                 if (clientIds.size() < SnapshotLimits.CONNECTIONS_MAX) {
@@ -107,11 +108,16 @@ public final class RefusalsFold implements Copyable {
             return;
         }
         if (answer.injected()) {
- Message why = Message.of("a fault injected this error into %s", answer.api());
- refused(new Cause(answer.clientId(), answer.error(), answer.api()), answer, answer.atMs(), why, found);
- return;
-}
-ErrorText text = new ErrorText(cluster, request);
+            Message why = Message.of("a fault injected this error into %s", answer.api());
+            refused(
+                    new Cause(answer.clientId(), answer.error(), answer.api()),
+                    answer,
+                    answer.atMs(),
+                    why,
+                    found);
+            return;
+        }
+        ErrorText text = new ErrorText(cluster, request);
         List<String> topics = text.topicNames();
         if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
             topics.stream()
@@ -133,6 +139,18 @@ ErrorText text = new ErrorText(cluster, request);
                 Cause cause = new Cause(answer.clientId(), why.template(), about);
                 refused(cause, answer, answer.atMs(), why, found);
             }
+        }
+    }
+
+    /// A client hides a throttle even more than an error: it is only slow.
+    private void throttled(Event.ClientThrottled e, Consumer<Refusal> found) {
+        if (!ofApp.contains(e.clientId())
+                && remember(said, new Cause(e.clientId(), e.key(), e.entity().text()))) {
+            Message text =
+                    Message.of(
+                            "broker %s throttles %s: it exceeds %s",
+                            e.node(), Names.client(e.clientId()), e.quota());
+            found.accept(new Refusal(e.atMs(), e.node(), e.connection(), e.clientId(), text));
         }
     }
 

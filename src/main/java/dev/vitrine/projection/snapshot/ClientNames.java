@@ -100,6 +100,10 @@ public final class ClientNames implements Copyable {
             case Event.GroupChanged e -> {
                 return instances.isEmpty() ? e : groupChanged(e);
             }
+            case Event.ClientThrottled e -> {
+                ClientConnection connection = connection(e.node(), e.connection(), e.clientId());
+                return connection == null ? e : e.of(nameOf(connection));
+            }
             case Event.ReadReplicaNamed e -> {
                 ClientInstance client = latest(e.node(), e.client(), each -> each.fetches);
                 return client == null

@@ -34,6 +34,7 @@ public final class NodesFold implements Copyable {
     private final Map<String, Integer> featureLevels = new TreeMap<>();
     private final Map<Integer, Long> appliedOffsets = new TreeMap<>();
     private long furthestApplied = NOTHING_APPLIED;
+    private Message lastQuotaLine = Message.EMPTY;
     private Controller controller = new Controller(Controller.NOBODY, 0);
     private final RingBuffer<LifeChange> lives = new RingBuffer<>(SnapshotLimits.LIVES_MAX);
     private List<NodeView> view = List.of();
@@ -203,6 +204,15 @@ public final class NodesFold implements Copyable {
     /// because a node may emit a record's events before or after it reports the record as applied.
     boolean isUpToDate(int node) {
         return appliedOffsets.getOrDefault(node, NOTHING_APPLIED) >= furthestApplied - 1;
+    }
+
+    /// Only the first node that applies it gets a line. Two nodes may be the first at once.
+    public void quotaChanged(Event.QuotaChanged event) {
+        if (appliedOffsets.getOrDefault(event.node(), NOTHING_APPLIED) >= furthestApplied
+                && !event.message().equals(lastQuotaLine)) {
+            lastQuotaLine = event.message();
+            activity.emit(event.atMs(), Severity.PLAIN, new Subject.OfCluster(), lastQuotaLine);
+        }
     }
 
     /// A broker is fenced at first, so that gets no activity line. Its unfencing gets one.

@@ -17,8 +17,11 @@ public record Obstacles(
         List<LinkFault> linkFaults,
         Map<String, Integer> joining,
         String minInSync,
-        Timeouts timeouts, Map<String, Event.ResponseSent> injected) {
-    public static final Obstacles NONE = new Obstacles(List.of(), Map.of(), "1", Timeouts.NONE, Map.of());
+        Timeouts timeouts,
+        Map<String, Event.ResponseSent> injected,
+        Throttling throttling) {
+    public static final Obstacles NONE =
+            new Obstacles(List.of(), Map.of(), "1", Timeouts.NONE, Map.of(), Throttling.NONE);
 
     /// @param change the number of the [ClusterChange] that began it
     public record LinkFault(Fault.OfLinks fault, long change, long sinceMs) {}

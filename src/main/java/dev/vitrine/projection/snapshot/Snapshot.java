@@ -1,8 +1,8 @@
 package dev.vitrine.projection.snapshot;
 
-import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.LogTransaction;
+import dev.vitrine.event.InjectedErrors;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.NodeFaults;
 
@@ -729,7 +729,7 @@ public record Snapshot(
     /// @param error Kafka's name of the first error in the answer, `NONE`, or empty without an
     ///   answer
     /// @param injected whether a fault chose the error
-public record Message(
+    public record Message(
             long seq,
             String from,
             int fromNode,
@@ -745,9 +745,13 @@ public record Message(
             int recordBytes,
             long atMs,
             Outcome outcome,
-            long endedAtMs, String error, boolean injected) {
-/// The error as people read it.
-public dev.vitrine.text.Message errorName() { return InjectedErrors.name(error, injected); }
+            long endedAtMs,
+            String error,
+            boolean injected) {
+        /// The error as people read it.
+        public dev.vitrine.text.Message errorName() {
+            return InjectedErrors.name(error, injected);
+        }
 
         public boolean isError() {
             return outcome == Outcome.CUT
@@ -822,6 +826,10 @@ public dev.vitrine.text.Message errorName() { return InjectedErrors.name(error, 
                 timeline,
                 traffic,
                 diagnostics);
+    }
+
+    public Throttling throttling() {
+        return diagnostics.obstacles().throttling();
     }
 
     /// A request that is still among those kept.

@@ -102,6 +102,9 @@ public final class SnapshotLimits {
     /// Waiting frames that are listed one by one; more are only counted.
     public static final int PARKED_MAX = 200;
 
+    /// Quotas, and as many throttled clients and followers. The oldest are removed.
+    public static final int THROTTLES_MAX = 1_000;
+
     /// Clients whose id has this prefix are the app's own helpers, and are not shown.
     public static final String HIDDEN_CLIENT_PREFIX = "vitrine.";
 

@@ -316,7 +316,7 @@ public final class ActionExecutor {
                             .filter(node -> node.role().isBroker())
                             .map(NodeStatus::node)
                             .toList();
-            case Owner.Topic _, Owner.Group _, Owner.Producer _ -> List.of();
+            case Owner.Topic _, Owner.Group _, Owner.Clients _, Owner.Producer _ -> List.of();
         };
     }
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui.console;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
@@ -152,8 +153,9 @@ final class ActionCommands {
             case Fault.Wipe _ ->
                     say("An operator replaces the disk, and formats it with kafka-storage.");
             case Fault.OfMachine _ -> say("This happens to the disk or the clock of a machine.");
-            case Fault.Fail _ -> say("A real broker cannot inject errors. A tester uses a proxy or a mock.");
-case Fault.OfLinks _, Fault.OfFrame _ ->
+            case Fault.Fail _ ->
+                    say("A real broker cannot inject errors. A tester uses a proxy or a mock.");
+            case Fault.OfLinks _, Fault.OfFrame _ ->
                     say(
                             "This happens in the network. An operator imitates it with a firewall"
                                     + " or a proxy.");
@@ -275,6 +277,15 @@ case Fault.OfLinks _, Fault.OfFrame _ ->
                 positioned.add("--execute").words);
     }
 
+    private static void addEntity(Options options, String type, String name) {
+        options.add("--entity-type", type.equals(QuotaEntity.USER) ? "users" : "clients");
+        if (name.equals(QuotaEntity.DEFAULT)) {
+            options.add("--entity-default");
+        } else {
+            options.add("--entity-name", name);
+        }
+    }
+
     private Shown configure(Action.Configure change) {
         Options alter = new Options().add("--alter");
         Options options =
@@ -287,6 +298,10 @@ case Fault.OfLinks _, Fault.OfFrame _ ->
                             alter.add("--entity-type", "brokers").add("--entity-name", id);
                     case Owner.AllBrokers() ->
                             alter.add("--entity-type", "brokers").add("--entity-default");
+                    case Owner.Clients(QuotaEntity entity) -> {
+                        entity.parts().forEach((type, name) -> addEntity(alter, type, name));
+                        yield alter;
+                    }
                     case Owner.Producer _ -> throw new IllegalArgumentException(change.text());
                 };
         String value = change.value();

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.model;
 
+import dev.vitrine.config.QuotaKey;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.Administrator.Setting;
 import dev.vitrine.workload.BatchSettings;
@@ -77,6 +78,7 @@ public record SettingRows(List<Setting> shown, int more) {
             case Owner.Topic _ -> OF_TOPICS;
             case Owner.Broker _, Owner.AllBrokers _ -> OF_BROKERS;
             case Owner.Group _ -> OF_GROUPS;
+            case Owner.Clients _ -> QuotaKey.ENFORCED;
             case Owner.Producer _ -> BatchSettings.NAMES;
         };
     }

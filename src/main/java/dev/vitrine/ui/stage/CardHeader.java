@@ -177,7 +177,8 @@ final class CardHeader {
             if (fenced) {
                 fenced();
             } else if (lagging) {
-                String text = say(hasRoom(width(say("LAGGING"))) ? "LAGGING" : LAG);
+                String whole = say(isThrottled() ? "THROTTLED" : "LAGGING");
+                String text = hasRoom(width(whole)) ? whole : say(LAG);
                 Tint edge = Tint.of(Ink.WARNING);
                 badge("lagging-", text, "LAGGING", Ink.WARNING_TEXT, on, edge);
             }
@@ -191,6 +192,11 @@ final class CardHeader {
             framed(":" + node.brokerPort(), TextStyle.MONO, "port");
         }
         return y == firstY ? card.x() + padding : x;
+    }
+
+    private boolean isThrottled() {
+        return content.rowsOn(node.id()).stream()
+                .anyMatch(each -> !content.snapshot().throttling().of(each, node.id()).isEmpty());
     }
 
     /// Draws the first form that fits.

@@ -125,10 +125,12 @@ record ClientSummary(
             }
         }
         if (view != null) {
- NoteOnCard note = new NoteOnCard(drawing, content, view, width);
- extras.addAll(0, new InjectedNote(note).parts(detail));
-}
-for (TurnControl control : controls) {
+            NoteOnCard note = new NoteOnCard(drawing, content, view, width);
+            parts.addAll(new LoadNote(note, ClientColours.ink(client)).parts());
+            parts.addAll(new QuotaNotes(note, client).parts(detail));
+            extras.addAll(0, new InjectedNote(note).parts(detail));
+        }
+        for (TurnControl control : controls) {
             if (control.client().equals(client.name())) {
                 extras.add(new CardPart.Button(control));
             }
@@ -174,6 +176,8 @@ for (TurnControl control : controls) {
         if (state != null) {
             badges.add(state.pill(client.name()));
         }
+        QuotaNotes.badge(content.snapshot(), client).ifPresent(badges::add);
+        boolean hasPill = !badges.isEmpty();
         if (!content.options().showsInternals()) {
             return badges;
         }
@@ -182,7 +186,7 @@ for (TurnControl control : controls) {
             badges.add(stale.badge());
         }
         ClientView view = client.view();
-        if (view != null && !view.inApp() && state == null && detail != ClientDetail.ROW) {
+        if (view != null && !view.inApp() && !hasPill && detail != ClientDetail.ROW) {
             Tint edge = Tint.of(Ink.CARD_BORDER);
             badges.add(new CardBadge(say("external"), TextStyle.SMALL, Ink.MUTED, edge));
         }

@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.LinkEnd;
@@ -16,22 +17,31 @@ import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.Throttling;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A request of a producer that does not take the usual way: it is held, lost or refused, or it is
-/// a repeat. [ExchangeLane] draws it.
+/// A request of a producer that does not take the usual way: it is held, throttled, lost or
+/// refused, or it is a repeat. [ExchangeLane] draws it.
 ///
 /// @param attempt the request; for one that no broker has got, what is known of it
 /// @param held how many requests a fault holds
-record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
+/// @param pauseMs the length of the pause of a throttled producer
+record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int pauseMs) {
+    Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
+        this(producer, kind, attempt, held, 0);
+    }
+
     enum Kind {
         CUT,
         WRONG_ADDRESS,
         REQUEST_HELD,
+        /// The broker has asked for a pause, and records wait for its end.
+        THROTTLED,
         REQUEST_LOST,
         WAITING,
         UNANSWERED,
@@ -46,6 +56,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
             return this == CUT
                     || this == WRONG_ADDRESS
                     || this == REQUEST_HELD
+                    || this == THROTTLED
                     || this == REQUEST_LOST;
         }
 
@@ -109,7 +120,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
         };
     }
 
-    /// What a fault stops now, at most one for each broker.
+    /// What a fault or a quota stops now, at most one for each broker.
     private static List<Exchange> stopped(StageContent content, ClientView producer) {
         List<Held> frames =
                 content.snapshot().traffic().heldByFaults().stream()
@@ -127,7 +138,8 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
             if (frames.stream().anyMatch(each -> each.from() == node)) {
                 Attempt last = newestAt(producer.delivery(), node);
                 Attempt answered =
-                        new Attempt(node, ids, last.result(), "", last.number()).withError(last.error(), last.injected());
+                        new Attempt(node, ids, last.result(), "", last.number())
+                                .withError(last.error(), last.injected());
                 all.add(new Exchange(producer, Kind.ANSWER_HELD, answered, 0));
             } else if (held > 0) {
                 all.add(new Exchange(producer, Kind.REQUEST_HELD, first, held));
@@ -136,9 +148,26 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
             } else if (!unreachable.isEmpty()) {
                 Attempt tried = new Attempt(node, unreachable, Delivery.Result.WAITING, "", 1);
                 all.add(new Exchange(producer, Kind.WRONG_ADDRESS, tried, 0));
+            } else if (!ids.isEmpty()) {
+                throttled(content, producer, first).ifPresent(all::add);
             }
         }
         return all;
+    }
+
+    private static Optional<Exchange> throttled(
+            StageContent content, ClientView producer, Attempt next) {
+        Produced totals = producer.produced();
+        return content
+                .snapshot()
+                .throttling()
+                .pauses(producer.name(), QuotaKey.PRODUCER_BYTE_RATE)
+                .stream()
+                .map(Throttling.Client::last)
+                .filter(last ->
+                        last.node() == next.node() && (totals == null || totals.pending() > 0))
+                .findFirst()
+                .map(last -> new Exchange(producer, Kind.THROTTLED, next, 0, last.throttleMs()));
     }
 
     private static Attempt newestAt(Delivery delivery, int node) {
@@ -207,6 +236,7 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
                     held > 1 && partitions().size() == 1 && options.explains(Term.BATCH)
                             ? say("%s batches held", held)
                             : say("held");
+            case THROTTLED -> say("must wait %s", LingeringNote.length(pauseMs));
             case REQUEST_LOST -> say("never arrived");
             case UNANSWERED -> say("no answer");
             case ANSWER_HELD -> say("answer held");
@@ -225,7 +255,8 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
             case ANSWER_HELD, ANSWER_LOST -> producer.inApp() ? say("stored") : "";
             case STORED -> stored();
             case METADATA -> say("broker %s leads", attempt.leader());
-            case CUT, WRONG_ADDRESS, REQUEST_HELD, REQUEST_LOST, UNANSWERED, REFUSED -> "";
+            case CUT, WRONG_ADDRESS, REQUEST_HELD, THROTTLED, REQUEST_LOST, UNANSWERED, REFUSED ->
+                    "";
         };
     }
 
@@ -243,7 +274,10 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held) {
         return options.explains(Term.LEADER) ? say("not the leader") : "";
     }
 
-    private String refusal(StageOptions options) {if (attempt.injected()) { return say("refused: %s", say("injected error")); }
+    private String refusal(StageOptions options) {
+        if (attempt.injected()) {
+            return say("refused: %s", say("injected error"));
+        }
         String why =
                 switch (error()) {
                     case "NOT_LEADER_OR_FOLLOWER" -> notTheLeader(options);

@@ -178,13 +178,15 @@ final class ExchangeLane {
             sign(drawing, Sign.ANSWER, answer, box, answerInk());
         }
         if (stop != null) {
+            boolean isPause = kind == Kind.THROTTLED;
+            Ink ink = isPause ? Ink.WARNING_TEXT : Ink.DANGER_TEXT;
             if (barrier.isShown()) {
                 double x = Math.min(stop.centreX() - barrier.width() / 2, right - barrier.width());
                 Box words = barrier.at(Math.max(left + AIR, x), top + answerHeight());
-                barrier.draw(drawing, words, Ink.DANGER_TEXT, true);
+                barrier.draw(drawing, words, ink, true);
                 stop = stop.union(words);
             }
-            sign(drawing, Sign.BARRIER, barrier, stop, Ink.DANGER_TEXT);
+            sign(drawing, isPause ? Sign.THROTTLED : Sign.BARRIER, barrier, stop, ink);
         }
         return new Box(left, y - above(), right - left, above() + below());
     }

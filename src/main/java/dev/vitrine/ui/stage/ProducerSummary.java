@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.draw.NumberFormats.grouped;
 
+import dev.vitrine.config.QuotaKey;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Delivery;
@@ -160,17 +161,27 @@ record ProducerSummary(
             parts.add(new CardPart.Space(CardPart.Line.HEIGHT));
         } else if (results.pending() > lingering) {
             String count = grouped(results.pending() - lingering);
-            String pending =
-                    isRefused()
-                            ? say("%s refused, trying again", count)
-                            : say("%s waiting for an answer", count);
-            parts.addAll(lines(pending, TextStyle.STRONG, Ink.WARNING_TEXT));
+            parts.addAll(lines(pending(count), TextStyle.STRONG, Ink.WARNING_TEXT));
         }
         if (results.failed() > 0) {
             String failed = say("%s failed", grouped(results.failed()));
             parts.addAll(lines(failed, TextStyle.STRONG, Ink.DANGER_TEXT));
         }
         return parts;
+    }
+
+    private String pending(String count) {
+        if (isRefused()) {
+            return say("%s refused, trying again", count);
+        }
+        boolean isThrottled =
+                !content.snapshot()
+                        .throttling()
+                        .pauses(producer.name(), QuotaKey.PRODUCER_BYTE_RATE)
+                        .isEmpty();
+        return isThrottled
+                ? say("%s still waiting", count)
+                : say("%s waiting for an answer", count);
     }
 
     /// Whether each broker that it sends to has answered that too few replicas are in sync.

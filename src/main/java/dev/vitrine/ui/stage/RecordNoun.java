@@ -15,6 +15,7 @@ final class RecordNoun {
             List.of(
                     english("{1$order|orders}"),
                     english("{1$payment|payments}"),
+                    english("{1$mail|mails}"),
                     english("{1$photo|photos}"),
                     english("{1$price|prices}"),
                     english("{1$record|records}"));

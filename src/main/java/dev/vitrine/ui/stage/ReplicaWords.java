@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.Throttling;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.SignMeaning;
@@ -43,6 +44,29 @@ final class ReplicaWords {
         Replication.ofOnly(content).ifPresent(this::election);
         Replication.ofOnly(content).ifPresent(this::placeInList);
         Replication.ofOnly(content).ifPresent(this::tookOver);
+        throttled();
+    }
+
+    /// Says that a limit for replication slows down one of the broker's replicas.
+    private void throttled() {
+        Throttling throttling = content.snapshot().throttling();
+        if (throttling.followers().isEmpty() || !content.isUp(node)) {
+            return;
+        }
+        List<Subject> slow =
+                content.rowsOn(node).stream()
+                        .filter(partition -> !throttling.of(partition, node).isEmpty())
+                        .<Subject>map(
+                                partition -> new Replication(content, partition).replica(node))
+                        .toList();
+        if (!slow.isEmpty()) {
+            String whole = say("copies slowly: throttled");
+            write(
+                    "throttled",
+                    place(whole).isPresent() ? whole : say("throttled"),
+                    new SignMeaning(Sign.THROTTLED, slow, null, Ink.WARNING_TEXT),
+                    true);
+        }
     }
 
     /// Marks a leader while the broker that usually leads is down.

@@ -163,7 +163,9 @@ public record StepNeeds(
     }
 
     private static boolean hasLanes(Step step) {
-        return step.guidance().references().stream().anyMatch(each -> each.sign() == Sign.ANSWER)
+        return step.guidance().references().stream()
+                        .anyMatch(
+                                each -> each.sign() == Sign.ANSWER || each.sign() == Sign.THROTTLED)
                 || step.actions().stream()
                         .anyMatch(action ->
                                 action instanceof Action.Break(var template)
@@ -175,7 +177,7 @@ public record StepNeeds(
             case Fault.Hold hold -> isOfProducer(hold.route());
             case Fault.Drop drop -> isOfProducer(drop.route());
             case Fault.Fail fail -> isOfProducer(fail.route());
-case Fault.Swallow swallow -> isOfProducer(swallow.route());
+            case Fault.Swallow swallow -> isOfProducer(swallow.route());
             case Fault.Cut cut -> cut.from().isClient() || cut.to().isClient();
             default -> false;
         };

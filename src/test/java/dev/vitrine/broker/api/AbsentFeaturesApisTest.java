@@ -3,6 +3,7 @@ package dev.vitrine.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.config.Settings;
+import dev.vitrine.quota.QuotaTable;
 import dev.vitrine.security.Acls;
 import dev.vitrine.security.ScramUsers;
 
@@ -42,7 +43,7 @@ final class AbsentFeaturesApisTest {
 
     AbsentFeaturesApisTest() {
         broker.serve(new DescribeAclsApi(Settings.ofBroker(Map.of()), new Acls()))
-                .serve(new DescribeClientQuotasApi())
+                .serve(new DescribeClientQuotasApi(new QuotaTable()))
                 .serve(new DescribeUserScramCredentialsApi(new ScramUsers()))
                 .serve(new DescribeProducersApi(broker.metadata, broker.replicas));
     }

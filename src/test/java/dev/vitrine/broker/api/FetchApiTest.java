@@ -2,7 +2,9 @@ package dev.vitrine.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.controller.MetadataRecord;
 import dev.vitrine.event.Event;
+import dev.vitrine.event.QuotaEntity;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -27,7 +29,8 @@ final class FetchApiTest {
 
     private static OneBroker brokerWith(String... settings) {
         OneBroker broker = new OneBroker(settings);
-        return broker.serve(new FetchApi(broker.metadata, broker.replicas, broker.env));
+        return broker.serve(
+                new FetchApi(broker.metadata, broker.replicas, broker.throttles, broker.env));
     }
 
     // ---- sessions -------------------------------------------------------------------------------
@@ -138,6 +141,29 @@ final class FetchApiTest {
         assertThat(broker.topicId("a")).isNotEqualTo(old);
         assertThat(errorOf(ask(incremental(session, 2)), 0))
                 .isEqualTo(Errors.INCONSISTENT_TOPIC_ID);
+    }
+
+    // ---- throttles ------------------------------------------------------------------------------
+
+    @Test
+    void aConsumerOverItsQuotaGetsNothingAndKeepsItsSession() {
+        topics("a");
+        broker.replay(
+                new MetadataRecord.ClientQuotaSet(
+                        new QuotaEntity(null, "tester", null), "consumer_byte_rate", 200.0));
+        int session = begin(at("a", 0));
+        broker.append("a", 1_200);
+        broker.append("a", 1_200);
+
+        assertThat(withRecords(ask(incremental(session, 1))))
+                .as("as much as the quota allows")
+                .containsExactly("a");
+        FetchResponseData throttled = ask(incremental(session, 2, at("a", 1)));
+        assertThat(throttled.responses()).isEmpty();
+        assertThat(throttled.throttleTimeMs()).isBetween(3_000, 5_000);
+        assertThat(throttled.sessionId()).isEqualTo(session);
+        broker.pass(11_000);
+        assertThat(withRecords(ask(incremental(session, 3)))).containsExactly("a");
     }
 
     // ---- waiting --------------------------------------------------------------------------------

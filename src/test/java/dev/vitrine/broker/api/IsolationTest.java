@@ -35,7 +35,7 @@ final class IsolationTest {
     private final OneBroker broker = new OneBroker();
 
     IsolationTest() {
-        broker.serve(new FetchApi(broker.metadata, broker.replicas, broker.env))
+        broker.serve(new FetchApi(broker.metadata, broker.replicas, broker.throttles, broker.env))
                 .serve(new ListOffsetsApi(broker.metadata, broker.replicas));
     }
 

@@ -43,6 +43,7 @@ final class OneBroker {
     final MemoryStorage disk = new MemoryStorage();
     final Environment env = new Environment(() -> nowMs, null, disk, new SplittableRandom(1), null);
     final MetadataView metadata;
+    final Throttles throttles;
     Replicas replicas;
     private final Settings started;
     private final Map<ApiKeys, Handler> handlers = new TreeMap<>();
@@ -61,6 +62,7 @@ final class OneBroker {
                             id, id, "i" + id, "127.0.0.1", 9_000 + id, "rack" + id, false, false));
         }
         metadata = new MetadataView(ID, "cluster", started, image, () -> ID);
+        throttles = new Throttles(metadata, env.clock(), events::add);
         replicas = start();
     }
 

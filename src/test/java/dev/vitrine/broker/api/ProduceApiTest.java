@@ -50,6 +50,7 @@ final class ProduceApiTest {
                         broker.metadata,
                         broker.replicas,
                         broker.disk,
+                        broker.throttles,
                         (claim, partition, adds, done) -> {
                             added = adds;
                             questions.add(done);
@@ -82,7 +83,7 @@ final class ProduceApiTest {
     @Test
     void aWaitingFetchGetsAllBatchesOfARequestInOneAnswer() {
         broker.topic("c", 1, 2);
-        broker.serve(new FetchApi(broker.metadata, broker.replicas, broker.env));
+        broker.serve(new FetchApi(broker.metadata, broker.replicas, broker.throttles, broker.env));
         FetchRequestData fetch =
                 new FetchRequestData().setReplicaId(2).setMinBytes(1).setMaxWaitMs(500);
         var partition = new FetchRequestData.FetchPartition().setPartitionMaxBytes(1_000);

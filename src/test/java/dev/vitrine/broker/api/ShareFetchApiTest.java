@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.config.Settings;
 import dev.vitrine.controller.MetadataRecord;
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.share.ShareConfig;
 import dev.vitrine.share.SharePartitions;
 import dev.vitrine.share.state.MemoryStateLog;
@@ -57,7 +58,8 @@ class ShareFetchApiTest {
     @BeforeEach
     void start() {
         broker.replay(new MetadataRecord.FeatureLevel("share.version", 1));
-        broker.serve(new ShareFetchApi(partitions, broker.metadata, broker.replicas));
+        broker.serve(
+                new ShareFetchApi(partitions, broker.metadata, broker.replicas, broker.throttles));
         store.ask(new StateRequest.Initialize(key, 1, -1));
     }
 
@@ -174,6 +176,18 @@ class ShareFetchApiTest {
         assertThat(waiting.isAnswered()).isFalse();
         append(40);
         assertThat(acquired(waiting)).isEqualTo("0-40#1");
+    }
+
+    @Test
+    void aMemberOverItsQuotaGetsAPauseInsteadOfRecords() {
+        broker.replay(
+                new MetadataRecord.ClientQuotaSet(
+                        new QuotaEntity(null, "tester", null), "consumer_byte_rate", 3.0));
+        append(1);
+
+        var answer = send(request("ann", 1)).answer();
+        assertThat(answer.responses()).isEmpty();
+        assertThat(answer.throttleTimeMs()).isPositive();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.vitrine.lesson.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.SealedRecords;
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.TimeCommand;
@@ -148,6 +149,15 @@ final class LessonWriterTest {
                         new Action.Configure(
                                 new Owner.Group("tills"), "consumer.session.timeout.ms", "9"),
                         new Action.Configure(new Owner.Broker(4), "log.retention.ms", null),
+                        new Action.Configure(
+                                new Owner.Clients(new QuotaEntity(null, "", null)),
+                                "producer_byte_rate",
+                                "50"),
+                        new Action.Configure(
+                                new Owner.Clients(new QuotaEntity("ann", null, null)),
+                                "consumer_byte_rate",
+                                null),
+                        Action.parse("fail PRODUCE shop->2 NOT_ENOUGH_REPLICAS 3"),
                         new Action.Configure(new Owner.Producer("shop"), "linger.ms", "50"),
                         new Action.Configure(new Owner.AllBrokers(), "log.retention.ms", "7"),
                         Action.of(new Fault.Kill(4, true)),

@@ -3,6 +3,7 @@ package dev.vitrine.ui.view.why;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.view.why.PartitionWaits.reason;
 
+import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ClientMetadata;
 import dev.vitrine.projection.snapshot.ClientNames;
@@ -32,7 +33,8 @@ record ConsumerWaits(
     State of(ClientView consumer) {
         String name = consumer.name();
         List<Wait> reasons = new ArrayList<>(paused(consumer));
-        reasons.addAll(ClientTopics.missing(snapshot, nodes, consumer));reasons.addAll(nodes.failing(name));
+        reasons.addAll(ClientTopics.missing(snapshot, nodes, consumer));
+        reasons.addAll(atBrokers(name));
         if (consumer.group().isEmpty()) {
             reasons.addAll(reading(withoutGroup(consumer), null));
         } else {
@@ -58,7 +60,8 @@ record ConsumerWaits(
             }
             ClientView client = snapshot.client(member.clientId());
             if (client != null) {
-                reasons.addAll(paused(client));reasons.addAll(nodes.failing(client.name()));
+                reasons.addAll(paused(client));
+                reasons.addAll(atBrokers(client.name()));
             }
             GroupWaits.owned(group, member).forEach(id -> readers.put(id, member.clientId()));
         }
@@ -68,6 +71,13 @@ record ConsumerWaits(
                         reasons.isEmpty() ? "Nothing holds back group %s." : "group %s waits",
                         group.name());
         return State.of(text, about, reasons);
+    }
+
+    /// Its injected errors and its quota.
+    private List<Wait> atBrokers(String consumer) {
+        List<Wait> reasons = new ArrayList<>(nodes.failing(consumer));
+        reasons.addAll(new ThrottleWaits(snapshot).of(consumer, QuotaKey.CONSUMER_BYTE_RATE));
+        return reasons;
     }
 
     private List<Wait> paused(ClientView consumer) {

@@ -3,6 +3,7 @@ package dev.vitrine.ui.view.why;
 import static dev.vitrine.text.Texts.say;
 import static dev.vitrine.ui.view.why.PartitionWaits.reason;
 
+import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.LinkEnd;
 import dev.vitrine.projection.snapshot.ClientMetadata;
@@ -48,7 +49,10 @@ record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitio
 
     private List<Wait> reasons(ClientView producer) {
         List<Wait> reasons = new ArrayList<>(ClientTopics.missing(snapshot, nodes, producer));
-        reasons.addAll(nodes.failing(producer.name()));String transactionalId = producer.settings().get(PartitionWaits.TRANSACTIONAL_ID);
+        reasons.addAll(nodes.failing(producer.name()));
+        reasons.addAll(
+                new ThrottleWaits(snapshot).of(producer.name(), QuotaKey.PRODUCER_BYTE_RATE));
+        String transactionalId = producer.settings().get(PartitionWaits.TRANSACTIONAL_ID);
         if (transactionalId != null) {
             reasons.addAll(partitions.ofTransactionCoordinator(transactionalId));
         }

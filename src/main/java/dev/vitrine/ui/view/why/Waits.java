@@ -93,6 +93,7 @@ final class Waits {
                         each -> {
                             List<Wait.State> its = new ArrayList<>(partitions.ofWriting(each));
                             its.addAll(partitions.ofTransactions(each));
+                            its.addAll(new ThrottleWaits(snapshot).of(each));
                             return its;
                         });
         return reasons.isEmpty()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Event.LogTransaction;
+import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.Reason;
 import dev.vitrine.event.TransactionState;
 import dev.vitrine.projection.EventsByHand;
@@ -173,6 +174,69 @@ final class WaitsTest extends EventsByHand {
         assertThat(lines.get(2)).contains("FETCH from broker 3 to broker 1");
         fault("release");
         assertThat(ask(SHOP)).containsExactly("Nothing holds back shop: 4 records on the way.");
+    }
+
+    @Test
+    void throttledProducerWaitsForItsQuotaUntilThePauseIsOver() {
+        QuotaEntity entity = new QuotaEntity(null, "shop", null);
+        shop("all", 4);
+        emit(new Event.QuotaChanged(1, now, entity, "producer_byte_rate", "100"));
+        applied(Reason.NONE);
+        emit(
+                new Event.ClientThrottled(
+                        1, now, 7, "shop", entity, "producer_byte_rate", 100, 2_000));
+
+        assertThat(ask(SHOP))
+                .containsExactly(
+                        WAITS,
+                        "because broker 1 makes shop pause for 2000 ms: it is over its quota",
+                        "because the quota producer_byte_rate of client-id=shop is set to 100");
+        now += 3_000;
+        applied(Reason.NONE);
+        assertThat(ask(SHOP))
+                .startsWith(
+                        "Nothing holds back shop: 4 records on the way.",
+                        "broker 1 throttles shop");
+    }
+
+    @Test
+    void throttledFollowerIsExplainedByTheLimit() {
+        String limit = "leader.replication.throttled.rate";
+        partition(List.of(1, 2), 1, 0, Reason.NONE);
+        emit(new Event.ConfigChanged(1, now, "broker 1", limit, "500"));
+        applied(Reason.NONE);
+        emit(new Event.ReplicationThrottled(1, now, "orders", 0, 3, limit, 500));
+
+        assertThat(ask(ORDERS_0))
+                .endsWith(
+                        "orders-0: broker 3 catches up slowly: broker 1 throttles the replication",
+                        "because " + limit + " of broker 1 is set to 500");
+    }
+
+    @Test
+    void injectedErrorIsExplainedByItsFault() {
+        shop("all", 4);
+        fault("fail PRODUCE shop->any NOT_ENOUGH_REPLICAS");
+        emit(
+                new Event.ResponseSent(
+                        1,
+                        now,
+                        7,
+                        Event.OUTSIDE,
+                        "shop",
+                        "Produce",
+                        1,
+                        50,
+                        0,
+                        0,
+                        "NOT_ENOUGH_REPLICAS",
+                        true));
+
+        assertThat(ask(SHOP))
+                .containsExactly(
+                        WAITS,
+                        "because broker 1 answers shop's Produce: NOT_ENOUGH_REPLICAS (injected)",
+                        "because PRODUCE from shop gets the injected error NOT_ENOUGH_REPLICAS");
     }
 
     @Test

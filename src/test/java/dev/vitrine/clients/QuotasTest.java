@@ -1,0 +1,120 @@
+package dev.vitrine.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.config.QuotaKey;
+import dev.vitrine.event.QuotaEntity;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.workload.Administrator;
+import dev.vitrine.workload.Administrator.Owner;
+import dev.vitrine.workload.Workload;
+
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/// Quotas and limits for replication, with Kafka's own clients.
+@Timeout(120)
+@Tag("slow")
+final class QuotasTest {
+    private static final Owner SHOP = new Owner.Clients(new QuotaEntity(null, "shop", null));
+    private static final int RECORDS = 8;
+
+    /// About 9 kB, in a batch for each record.
+    private static void fill(LiveCluster kafka) throws Exception {
+        try (var shop = kafka.producer("client.id", "shop", "linger.ms", 0)) {
+            for (int i = 0; i < RECORDS; i++) {
+                shop.send(new ProducerRecord<>("orders", "key" + i, "x".repeat(1_000))).get();
+            }
+            kafka.await("all are stored", now -> now.partition("orders", 0).logEnd() == RECORDS);
+        }
+    }
+
+    @Test
+    void aQuotaOutlivesTheClusterAndSlowsDownEvenAClientThatGetsNoAnswers(@TempDir Path data)
+            throws Exception {
+        try (LiveCluster kafka = LiveCluster.of(1, data);
+                Workload workload = kafka.workload()) {
+            QuotaKey.ENFORCED.forEach(key -> workload.administrator().set(SHOP, key, "6500"));
+        }
+        try (LiveCluster kafka = LiveCluster.of(1, data, Map.of("quota.window.num", "2"))) {
+            kafka.createTopic("orders", 1, 1);
+            assertThat(kafka.admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get())
+                    .isEqualTo(
+                            Map.of(
+                                    new ClientQuotaEntity(Map.of("client-id", "shop")),
+                                    Map.of(
+                                            "producer_byte_rate",
+                                            6500.0,
+                                            "consumer_byte_rate",
+                                            6500.0)));
+            try (var shop = kafka.producer("client.id", "shop", "acks", "0", "linger.ms", 0)) {
+                shop.send(new ProducerRecord<>("orders", "x".repeat(13_000))).get();
+                shop.send(new ProducerRecord<>("orders", "small")).get();
+                Snapshot now =
+                        kafka.await(
+                                "both are stored", it -> it.partition("orders", 0).logEnd() == 2);
+
+                List<Long> readAtMs =
+                        now.messages().stream()
+                                .filter(each -> each.api().equals("Produce"))
+                                .map(Snapshot.Message::atMs)
+                                .toList();
+                assertThat(readAtMs.getLast() - readAtMs.getFirst()).isGreaterThan(1_000);
+                assertThat(now.activity())
+                        .extracting(Snapshot.ActivityLine::text)
+                        .containsOnlyOnce(
+                                "broker 1 throttles client shop: it exceeds the quota"
+                                        + " producer_byte_rate=6500 of client-id=shop");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leader", "follower"})
+    void aThrottledMoveEndsWhenTheLimitIsRemoved(String side) throws Exception {
+        String limit = side + ".replication.throttled.rate";
+        try (LiveCluster kafka =
+                        LiveCluster.of(
+                                3,
+                                Map.of(
+                                        "replica.fetch.max.bytes",
+                                        "1500",
+                                        "replication.quota.window.num",
+                                        "200"));
+                Workload workload = kafka.workload()) {
+            Administrator admin = workload.administrator();
+            admin.createTopic(
+                    "orders",
+                    List.of(List.of(1, 2)),
+                    Map.of(side + ".replication.throttled.replicas", "0:1,0:2,0:3"));
+            admin.set(new Owner.AllBrokers(), limit, "1");
+            kafka.heardEverywhere();
+            // Broker 2 is in sync, so it copies at full speed.
+            fill(kafka);
+
+            admin.reassign("orders", 0, List.of(1, 3));
+            Snapshot now =
+                    kafka.await(
+                            "broker 3 is throttled",
+                            it -> !it.throttling().of(it.partition("orders", 0), 3).isEmpty());
+            assertThat(now.partition("orders", 0).log(3).logEndOffset()).isLessThan(2);
+            assertThat(now.partition("orders", 0).isr()).containsExactly(1, 2);
+
+            admin.set(new Owner.AllBrokers(), limit, null);
+            kafka.await(
+                    "it has moved",
+                    it -> it.partition("orders", 0).replicas().equals(List.of(1, 3)));
+        }
+    }
+}
