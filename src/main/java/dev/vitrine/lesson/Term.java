@@ -65,6 +65,8 @@ public enum Term implements GlossaryTerm {
     CONTROLLER("controller"),
     QUORUM("quorum"),
     RACK("rack"),
+    QUOTA("quota"),
+    THROTTLING("throttling"),
     RETENTION("retention"),
     SEGMENT("segment"),
     COMPACTION("compaction"),

@@ -149,6 +149,8 @@ record TermPicture(
                     of("salting", FIRST).large().at(Sign.RECORDS, ORDERS).with(PARTITION, KEY);
             case BATCH -> of("batch", FIRST).at(Sign.BATCH, ORDERS_0).with(OFFSET, BATCH);
             case LINGERING -> of("lingering", SHOP_CARD).at(Sign.LINGERING, SHOP).with(BATCH);
+            case QUOTA -> of("quota", SHOP_CARD).at(Sign.QUOTA, SHOP);
+            case THROTTLING -> of("quota", SHOP_CARD).at(Sign.THROTTLED, SHOP);
             case COMPRESSION ->
                     of("lingering", FIRST)
                             .large()
