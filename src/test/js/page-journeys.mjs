@@ -37,7 +37,7 @@ export async function checkLayout (page) {
  * @param {Page} page
  * @param {string} selector
  */
-async function click (page, selector) {
+async function click (page, selector, clickCount = 1) {
   const { x, y } = await page.evaluate(selector => {
     const target = document.querySelector(selector)
     if (!target) throw new Error(`there is no ${selector}`)
@@ -45,7 +45,7 @@ async function click (page, selector) {
     const box = target.getClientRects()[0]
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
   }, selector)
-  await page.mouse.click(x, y)
+  await page.mouse.click(x, y, { clickCount })
 }
 
 /**
@@ -103,7 +103,8 @@ export async function takeLesson (page, lesson, isLaptop, look, answersFile) {
 async function passMovement (page, moment, watches) {
   assert.equal(await page.isVisible('#again'), false, 'the result comes before the movement')
   if (watches) await letPlay(page, moment)
-  else await click(page, '#main')
+  // A double click must not skip the result, too.
+  else await click(page, '#main', 2)
 }
 
 /**

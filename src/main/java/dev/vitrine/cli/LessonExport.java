@@ -102,6 +102,6 @@ record LessonExport(LessonLibrary library, CommandLine command) {
     }
 
     private void sayWhyNot(Lesson lesson, String why) {
-        command.getErr().println("There is no page of " + lesson.id() + ". " + why);
+        command.getErr().println("The page of " + lesson.id() + " was not written. " + why);
     }
 }

@@ -2,6 +2,7 @@ package dev.vitrine.recording;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.workload.ShownConsumer;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class RecordingWithoutContents {
             case Event.ClientStarted e -> {
                 Map<String, String> settings = new LinkedHashMap<>(e.settings());
                 settings.replace("keys", "…");
+                settings.replace(ShownConsumer.FAILS_ON, "…");
                 yield new Event.ClientStarted(
                         e.node(), e.atMs(), e.client(), e.kind(), e.topics(), e.group(), settings);
             }

@@ -10,7 +10,7 @@ import java.util.Map;
 public record ShownConsumer(Map<String, String> settings) {
     static final String IN_TRANSACTIONS = "in transactions";
     static final String PROCESSING = "processing";
-    static final String FAILS_ON = "failsOn";
+    public static final String FAILS_ON = "failsOn";
     static final String SKIPS_FAILURES = "skipsFailures";
     static final String DEAD_LETTER_TOPIC = "deadLetterTopic";
 

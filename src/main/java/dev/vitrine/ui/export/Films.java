@@ -155,7 +155,13 @@ public final class Films {
     private String writePage(Recording run, RunPart part, Path to) {
         IntPredicate goesOn =
                 made -> {
-                    Platform.runLater(() -> bar.show(made, part.frames()));
+                    Platform.runLater(() -> {
+                        bar.show(made, part.frames());
+                        if (travel.recording() != run) {
+                            // The window has left the run, and may close its recording.
+                            stop();
+                        }
+                    });
                     return isSharing;
                 };
         Optional<String> page =

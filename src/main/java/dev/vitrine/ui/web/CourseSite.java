@@ -34,8 +34,13 @@ public record CourseSite(LessonLibrary library, List<Lesson> lessons) {
         return URLEncoder.encode(lesson.id(), StandardCharsets.UTF_8).replace("+", "%20") + ".html";
     }
 
+    /// The page of an exercise has only its task and leads nowhere, so it is never the next one.
     public CourseLinks linksOf(Lesson lesson) {
-        Optional<Lesson> next = lessons.stream().skip(lessons.indexOf(lesson) + 1L).findFirst();
+        Optional<Lesson> next =
+                lessons.stream()
+                        .skip(lessons.indexOf(lesson) + 1L)
+                        .filter(each -> !each.isExercise())
+                        .findFirst();
         return new CourseLinks(
                 library.courseId(),
                 "../" + INDEX,

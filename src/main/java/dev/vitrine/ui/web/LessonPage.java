@@ -59,6 +59,7 @@ public final class LessonPage {
 
     /// A frame of the movement that leads to the next moment.
     public void addFrame(Drawing drawing) {
+        frames.checkSize();
         Shot shot = new Shot(frames.add(drawing), model.causeProperty().get());
         equalFrames = !shots.isEmpty() && shots.getLast().equals(shot) ? equalFrames + 1 : 0;
         if (equalFrames < EQUAL_FRAMES_MAX) {

@@ -1,9 +1,13 @@
 package dev.vitrine.ui.web;
 
+import dev.vitrine.live.RetriedFiles;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.UUID;
 
 /// Writes the file of a page.
 public final class PageFile {
@@ -21,6 +25,20 @@ public final class PageFile {
         if (folder != null) {
             Files.createDirectories(folder);
         }
-        Files.write(to, page.getBytes(StandardCharsets.UTF_8));
+        byte[] bytes = page.getBytes(StandardCharsets.UTF_8);
+        if (!Files.isRegularFile(to, LinkOption.NOFOLLOW_LINKS) || !Files.isWritable(to)) {
+            Files.write(to, bytes);
+            return;
+        }
+        // A full disk must not destroy the earlier page.
+        Path unfinished = to.resolveSibling(UUID.randomUUID() + ".tmp");
+        try {
+            Files.write(unfinished, bytes);
+            RetriedFiles.move(unfinished, to);
+        } finally {
+            if (Files.exists(unfinished)) {
+                RetriedFiles.delete(unfinished);
+            }
+        }
     }
 }

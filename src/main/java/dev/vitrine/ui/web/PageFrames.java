@@ -52,10 +52,14 @@ public final class PageFrames {
             last = frame;
             lastNumber = frames.add(frame);
         }
+        return lastNumber;
+    }
+
+    /// @throws PageTooLargeException beyond [#BYTES_MAX]
+    void checkSize() {
         if (shapes.bytes() + frames.bytes() > BYTES_MAX) {
             throw new PageTooLargeException(advice);
         }
-        return lastNumber;
     }
 
     private String markup(Shape shape) {

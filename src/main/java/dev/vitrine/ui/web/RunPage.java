@@ -100,6 +100,7 @@ public final class RunPage {
     }
 
     private void add(int frame) {
+        frames.checkSize();
         long ms = part.atMs(frame);
         moment = run.at(ms);
         Snapshot now = moment.snapshot();

@@ -2,6 +2,9 @@
 import { all, byId, dataAt, element, field, filled, isFreeSpace } from './dom.js'
 import { reducedMotion } from './stage.js'
 
+// A press this soon after a movement has ended was meant to skip it.
+const LATE_MS = 400
+
 export class Lesson {
   // The index of the shown moment. The last page comes after all of them.
   #at = 0
@@ -15,6 +18,7 @@ export class Lesson {
   /** @type {Map<string, string>} */
   #answersByStep = new Map()
 
+  #endedAtMs = -Infinity
   #text = ''
   #score = byId('score').textContent
 
@@ -30,7 +34,8 @@ export class Lesson {
   }
 
   start () {
-    byId('main').onclick = () => this.#press()
+    // The second click of a double click would skip what the first one shows.
+    byId('main').onclick = event => { if (event.detail < 2) this.#press() }
     byId('back').onclick = () => this.#goTo(this.#at - 1, false)
     byId('again').onclick = () => this.#play()
     byId('time').oninput = () => {
@@ -98,11 +103,14 @@ export class Lesson {
       byId('meaning').textContent = ''
     } else if (this.#waitsForAnswer && /^\d$/.test(event.key)) {
       field('number').focus()
-      all('#choices button')[Number(event.key) - 1]?.click()
+      const choice = all('#choices button')[Number(event.key) - 1]
+      choice?.focus()
+      choice?.click()
     }
   }
 
   #press () {
+    if (performance.now() - this.#endedAtMs < LATE_MS) return
     if (this.#isActing) {
       this.#goTo(this.#at, false)
     } else if (this.#isOver) {
@@ -235,7 +243,10 @@ export class Lesson {
       byId('spots').hidden = true
       this.stage.paint(shot)
     } else if (this.#isActing) {
-      this.#goTo(this.#at, false)
+      const hasFocus = byId('main').matches(':focus')
+      this.#endedAtMs = performance.now()
+      this.#enter(this.#at, false)
+      if (hasFocus) byId('text').focus({ preventScroll: true })
     } else {
       this.#paintView()
     }

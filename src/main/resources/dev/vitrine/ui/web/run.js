@@ -50,7 +50,7 @@ export function startRun (shots, stage) {
   addEventListener('keydown', event => {
     if (!isFreeSpace(event)) return
     event.preventDefault()
-    main.click()
+    if (!event.repeat) main.click()
   })
   pauseAt(0)
 }

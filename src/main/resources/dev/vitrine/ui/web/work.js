@@ -29,7 +29,7 @@ export class Work {
    */
   add (answer) {
     this.#change(({ answers }) => {
-      if (!answers.some(each => each.lesson === answer.lesson && each.step === answer.step && each.case === answer.case)) {
+      if (!answers.some(each => each.lesson === answer.lesson && each.step === answer.step)) {
         answers.push(answer)
       }
     })
