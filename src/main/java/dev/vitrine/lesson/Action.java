@@ -3,12 +3,14 @@ package dev.vitrine.lesson;
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Secrets;
 import dev.vitrine.config.Setting;
+import dev.vitrine.event.AclRule;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultSyntaxException;
 import dev.vitrine.fault.TimeCommand;
 import dev.vitrine.tools.LessonOptions;
 import dev.vitrine.tools.ToolCommand;
+import dev.vitrine.workload.Acknowledgement;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.HandRecord;
@@ -65,6 +67,7 @@ public sealed interface Action {
                     ResumeClient _,
                     Send _,
                     DeleteKey _,
+                    Acknowledge _,
                     Transact _,
                     OfProgram _,
                     Time _ ->
@@ -220,6 +223,30 @@ public sealed interface Action {
             return "send a record to "
                     + record.topic()
                     + (partition == LessonProducer.AS_PLANNED ? "" : "-" + partition);
+        }
+    }
+
+    /// Lets a member of a share group acknowledge the record that it holds.
+    record Acknowledge(String consumer, Acknowledgement type) implements Action {
+        @Override
+        public String text() {
+            return consumer + " " + type.word() + "s its record";
+        }
+    }
+
+    /// Creates a user with a random password, or deletes it.
+    record SetUser(String user, boolean exists) implements Administrative {
+        @Override
+        public String text() {
+            return (exists ? "create user " : "delete user ") + user;
+        }
+    }
+
+    /// Adds or removes an ACL.
+    record SetAcl(AclRule acl, boolean exists) implements Administrative {
+        @Override
+        public String text() {
+            return (exists ? "add the ACL: " : "remove the ACL: ") + acl.message();
         }
     }
 

@@ -187,6 +187,7 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
                 plan.recordBytes(),
                 plan.filling(),
                 plan.recordsPerSecond(),
+                plan.login(),
                 plan.settings());
     }
 

@@ -1,5 +1,6 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.event.AclRule;
 import dev.vitrine.lesson.expression.ExpressionEvaluator;
 import dev.vitrine.lesson.expression.TextWithValues;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -71,17 +72,38 @@ public record Lesson(
     ///   each broker is a controller, too
     /// @param racks the racks of the brokers, in order; brokers beyond the end have none
     /// @param settings settings of the brokers; they override those of the timings
+    /// @param users with any, the cluster has ports for logins, and checks ACLs
     public record Topology(
             int brokers,
             int controllers,
             List<String> racks,
             Map<String, String> settings,
+            List<String> users,
+            List<AclRule> acls,
             List<TopicPlan> topics,
             Clients clients) {
+        /// What creates the users, ACLs and topics, and starts the clients.
+        public List<Action> actions() {
+            List<Action> all = new ArrayList<>();
+            users.forEach(user -> all.add(new Action.SetUser(user, true)));
+            acls.forEach(acl -> all.add(new Action.SetAcl(acl, true)));
+            topics.forEach(topic -> all.add(new Action.CreateTopic(topic)));
+            all.addAll(clients.consumers);
+            all.addAll(clients.producers);
+            return all;
+        }
+
         /// Brokers that are controllers too, without topics and clients.
         public static Topology ofBrokers(int brokers, Map<String, String> settings) {
             return new Topology(
-                    brokers, 0, List.of(), settings, List.of(), new Clients(List.of(), List.of()));
+                    brokers,
+                    0,
+                    List.of(),
+                    settings,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    new Clients(List.of(), List.of()));
         }
     }
 
@@ -348,6 +370,8 @@ public record Lesson(
                         topology.controllers,
                         topology.racks,
                         topology.settings,
+                        topology.users,
+                        topology.acls,
                         topology.topics.stream().map(each -> each.placedAsIn(snapshot)).toList(),
                         topology.clients);
         return withTopology(placedTopology).withChapters(placed);
@@ -387,10 +411,7 @@ public record Lesson(
     /// What creates the topics and starts the clients of the topology, and then the actions of all
     /// steps.
     public List<Action> actions() {
-        List<Action> all = new ArrayList<>();
-        topology.topics.forEach(topic -> all.add(new Action.CreateTopic(topic)));
-        all.addAll(topology.clients.consumers);
-        all.addAll(topology.clients.producers);
+        List<Action> all = new ArrayList<>(topology.actions());
         chapters.forEach(chapter -> chapter.steps.forEach(step -> all.addAll(step.actions)));
         return all;
     }

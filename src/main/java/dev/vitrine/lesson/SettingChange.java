@@ -85,6 +85,8 @@ public record SettingChange(ChangeableSetting setting, String value) {
                 topology.controllers(),
                 topology.racks(),
                 setting.owner() == Owner.BROKERS ? in(topology.settings()) : topology.settings(),
+                topology.users(),
+                topology.acls(),
                 topology.topics().stream().map(this::in).toList(),
                 new Clients(
                         clients.producers().stream().map(each -> start(each.plan())).toList(),

@@ -61,6 +61,10 @@ final class ActionEffects {
                 TopicView topic = now.topic(name);
                 yield Effect.of(topic != null && topic.partitions().size() >= partitions);
             }
+            case Action.SetUser(String user, boolean exists) ->
+                    Effect.of(workload.users().exists(user) == exists);
+            case Action.SetAcl(var acl, boolean exists) ->
+                    Effect.of(now.rights().acls().contains(acl) == exists);
             case Action.DeleteTopic(String name) -> Effect.of(now.topic(name) == null);
             case Action.Reassign(var id, List<Integer> replicas) -> {
                 PartitionView view = now.partition(id.topic(), id.partition());
@@ -95,6 +99,7 @@ final class ActionEffects {
                     Effect.of(workload.lastCall(producer) == call);
             case Action.Send _,
                     Action.DeleteKey _,
+                    Action.Acknowledge _,
                     Action.OfProgram _,
                     Action.AddBroker _,
                     Action.Command _,
@@ -112,6 +117,7 @@ final class ActionEffects {
         return running != null
                 && running.topic().equals(wanted.topic())
                 && running.partition() == wanted.partition()
+                && running.login().equals(wanted.login())
                 && running.acks().equals(wanted.acks())
                 && running.keys().equals(wanted.keys())
                 && running.values().equals(wanted.values())
@@ -123,6 +129,8 @@ final class ActionEffects {
         return running != null
                 && running.topics().equals(wanted.topics())
                 && running.group().equals(wanted.group())
+                && running.share() == wanted.share()
+                && running.login().equals(wanted.login())
                 && running.commit() == wanted.commit()
                 && running.processingMs() == wanted.processingMs()
                 && running.stuckAfter() == wanted.stuckAfter()

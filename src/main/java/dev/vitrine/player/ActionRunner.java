@@ -10,10 +10,13 @@ import dev.vitrine.live.Cluster;
 import dev.vitrine.live.NodeStatus;
 import dev.vitrine.live.TimeLimit;
 import dev.vitrine.player.ActionEffects.Effect;
+import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.CommandRunner;
+import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.NewOffsets;
 
 import java.time.Duration;
@@ -177,7 +180,25 @@ final class ActionRunner {
             }
         } else if (action instanceof Action.AddBroker) {
             observer.awaitReady(READY_MAX);
+        } else if (action instanceof Action.StartConsumer(var plan)
+                && plan.isShared()
+                && !cluster.clock().isPaused()) {
+            // A new share group begins at its first fetch, and members get records in the order in
+            // which they ask.
+            observer.await(now -> hasFetchedOrEnded(now, plan), Wait.WITHIN_MS);
         }
+    }
+
+    private static boolean hasFetchedOrEnded(Snapshot now, ConsumerPlan plan) {
+        ClientView client = now.client(plan.name());
+        GroupView group = now.group(plan.group());
+        if (client == null || !client.isHere()) {
+            return client != null;
+        }
+        return group != null
+                && group.isLagKnown()
+                && client.requests().keySet().stream()
+                        .anyMatch(api -> RequestApi.of(api).fetches());
     }
 
     /// A node that the user has just asked to stop can be restarted a little later.

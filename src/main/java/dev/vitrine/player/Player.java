@@ -284,11 +284,7 @@ public final class Player implements AutoCloseable {
 
     private void setUp(Audience audience) throws InterruptedException {
         observer.awaitReady(ActionRunner.READY_MAX);
-        List<Action> first = new ArrayList<>();
-        lesson.topology().topics().forEach(topic -> first.add(new Action.CreateTopic(topic)));
-        first.addAll(lesson.topology().clients().consumers());
-        first.addAll(lesson.topology().clients().producers());
-        stepActions.setUp(first, audience);
+        stepActions.setUp(lesson.topology().actions(), audience);
         if (right != null) {
             right.setReady();
         }

@@ -202,6 +202,8 @@ final class StudentTurn {
             case Action.CrashClient(String client) -> Optional.of(new Subject.OfClient(client));
             case Action.PauseClient(String client) -> Optional.of(new Subject.OfClient(client));
             case Action.ResumeClient(String client) -> Optional.of(new Subject.OfClient(client));
+            case Action.Acknowledge(String consumer, var _) ->
+                    Optional.of(new Subject.OfClient(consumer));
             case Action.Transact(String producer, var _) ->
                     Optional.of(new Subject.OfClient(producer));
             case Action.CreateTopic(var topic) -> Optional.of(new Subject.OfTopic(topic.name()));
@@ -217,6 +219,8 @@ final class StudentTurn {
                     Action.SendRecord _,
                     Action.Send _,
                     Action.DeleteKey _,
+                    Action.SetUser _,
+                    Action.SetAcl _,
                     Action.OfProgram _,
                     Action.AddBroker _,
                     Action.Command _,

@@ -31,6 +31,9 @@ final class TurnOrder {
             // The order of two producers is the order in the log.
             case Action.Send send -> List.of(Action.Send.class, send.producer());
             case Action.Transact call -> call;
+            // Members of a share group get records in the order in which they ask.
+            case Action.Acknowledge done -> done;
+            case Action.StartConsumer(var plan) when plan.isShared() -> plan;
             default -> action.getClass();
         };
     }

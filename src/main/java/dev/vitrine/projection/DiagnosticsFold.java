@@ -10,6 +10,7 @@ import dev.vitrine.projection.snapshot.Diagnostics;
 import dev.vitrine.projection.snapshot.GroupsFold;
 import dev.vitrine.projection.snapshot.InvariantResult;
 import dev.vitrine.projection.snapshot.QuorumFold;
+import dev.vitrine.projection.snapshot.Rights;
 import dev.vitrine.projection.snapshot.SettingsFold;
 import dev.vitrine.projection.snapshot.Snapshot.Controller;
 import dev.vitrine.projection.snapshot.TopicCreationFold;
@@ -60,7 +61,7 @@ final class DiagnosticsFold implements Copyable {
     }
 
     @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
-    Diagnostics view(Controller controller, long nowMs) {
+    Diagnostics view(Controller controller, Rights rights, long nowMs) {
         Diagnostics now =
                 new Diagnostics(
                         quorum.view(),
@@ -68,10 +69,12 @@ final class DiagnosticsFold implements Copyable {
                         checks.view(),
                         metrics.view(controller, nowMs),
                         incidents.view(),
+                        rights,
                         causes.obstacles(),
                         creation.view());
         if (now.quorum() != view.quorum()
                 || now.changes() != view.changes()
+                || now.rights() != view.rights()
                 || now.checks() != view.checks()
                 || now.metrics() != view.metrics()
                 || now.incidents() != view.incidents()

@@ -19,6 +19,7 @@ import dev.vitrine.projection.snapshot.InvariantResult;
 import dev.vitrine.projection.snapshot.MessagesFold;
 import dev.vitrine.projection.snapshot.NodesFold;
 import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.RightsFold;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.Counters;
 import dev.vitrine.projection.snapshot.Snapshot.Severity;
@@ -46,6 +47,7 @@ public final class Projector implements Copyable {
     private final ClientRunsFold runs = new ClientRunsFold();
     private final ClientsFold clients = new ClientsFold(activity, runs);
     private final ClientNames names = new ClientNames(clients);
+    private final RightsFold rights = new RightsFold(activity, names, clients);
     private final DeliveriesFold deliveries = new DeliveriesFold(topics);
     private final TopicUsesFold uses = new TopicUsesFold(clients);
     private final MessagesFold messages = new MessagesFold();
@@ -63,10 +65,14 @@ public final class Projector implements Copyable {
     public void apply(Event emitted) {
         events++;
         atMs = Math.max(atMs, emitted.atMs());
+        if (emitted instanceof Event.ClientConnected) {
+            rights.beforeConnection();
+        }
         Event event = emitted;
         if (!groups.isOutdated(emitted)) {
             event = names.named(emitted, this::known);
             fold(event);
+            rights.apply(event);
         }
         names.timePassed(atMs);
         refusals.apply(event, this::refused);
@@ -96,6 +102,7 @@ public final class Projector implements Copyable {
             case Event.NodeStopping e -> nodes.stopping(e);
             case Event.NodeEnded e -> {
                 nodes.ended(e);
+                groups.nodeEnded(e.node());
                 clients.nodeEnded(e.node(), e.atMs());
                 messages.nodeEnded(e.node(), e.atMs());
                 traffic.nodeEnded(e.node()).forEach(deliveries::lost);
@@ -127,6 +134,7 @@ public final class Projector implements Copyable {
             }
             case Event.PartitionChanged e -> {
                 topics.partitionChanged(e);
+                groups.partitionChanged(e);
                 clientMetadata.onLeaderChanged(
                         new TopicPartition(e.topic(), e.partition()), e.atMs());
             }
@@ -170,9 +178,9 @@ public final class Projector implements Copyable {
             case Event.OffsetCommitted e -> groups.committed(e);
             case Event.OffsetsForgotten e -> groups.forgotten(e);
             case Event.GroupDeleted e -> groups.deleted(e);
-            case Event.SharePartitionLoaded e -> {}
-            case Event.ShareRecordsChanged e -> {}
-            case Event.ShareStateReset e -> {}
+            case Event.SharePartitionLoaded e -> groups.shareLoaded(e);
+            case Event.ShareRecordsChanged e -> groups.shareChanged(e);
+            case Event.ShareStateReset e -> groups.shareReset(e);
             case Event.TransactionChanged e -> {
                 transactions.changed(e);
                 runs.transactionChanged(e);
@@ -318,7 +326,7 @@ public final class Projector implements Copyable {
                 messages.isSampled(atMs),
                 messages.timeline(nodes.lives()),
                 traffic.view(),
-                diagnostics.view(nodes.controller(), atMs));
+                diagnostics.view(nodes.controller(), rights.view(), atMs));
     }
 
     /// The named partitions that exist.

@@ -88,6 +88,7 @@ public record ClusterSetup(
         Map<String, String> all = new TreeMap<>(settings);
         all.putIfAbsent("offsets.topic.num.partitions", INTERNAL_PARTITIONS);
         all.putIfAbsent("transaction.state.log.num.partitions", INTERNAL_PARTITIONS);
+        all.putIfAbsent("share.coordinator.state.topic.num.partitions", INTERNAL_PARTITIONS);
         return new ClusterSetup(brokers, port, second, sasl, racks, all, skipped);
     }
 
@@ -95,7 +96,14 @@ public record ClusterSetup(
     public Topology topology() {
         int count = Math.max(0, brokers.orElse(DEFAULT_BROKERS));
         return new Topology(
-                count, 0, racks, settings, List.of(), new Clients(List.of(), List.of()));
+                count,
+                0,
+                racks,
+                settings,
+                List.of(),
+                List.of(),
+                List.of(),
+                new Clients(List.of(), List.of()));
     }
 
     /// The user's settings override those of the timings.

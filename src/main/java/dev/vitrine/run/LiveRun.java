@@ -1,5 +1,6 @@
 package dev.vitrine.run;
 
+import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.TimingPreset;
@@ -9,6 +10,7 @@ import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Role;
 import dev.vitrine.live.RunningClusters;
+import dev.vitrine.live.SaslConfig;
 import dev.vitrine.recording.Recorder;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.ClusterLogs;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -57,7 +60,14 @@ public final class LiveRun implements Run, AutoCloseable {
         roles.addAll(Collections.nCopies(topology.controllers(), Role.CONTROLLER));
         Map<String, String> settings = new TreeMap<>(timings.settings(TimingPreset.Where.BROKER));
         settings.putAll(topology.settings());
-        return ClusterConfig.ofRoles(roles).withRacks(topology.racks()).withSettings(settings);
+        ClusterConfig config = ClusterConfig.ofRoles(roles).withRacks(topology.racks());
+        if (topology.users().isEmpty()) {
+            return config.withSettings(settings);
+        }
+        settings.putIfAbsent("authorizer.class.name", BrokerSettings.STANDARD_AUTHORIZER);
+        // The lesson's administrator and auditor do not log in.
+        settings.merge("super.users", "User:ANONYMOUS", (own, added) -> own + ";" + added);
+        return config.withSettings(settings).withSasl(Optional.of(SaslConfig.onAnyPort()));
     }
 
     /// Starts a cluster. Returns when its nodes run, which is before they are ready.

@@ -1,6 +1,7 @@
 package dev.vitrine.workload;
 
 import dev.vitrine.env.Clock;
+import dev.vitrine.event.AclRule;
 import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.workload.NewOffsets.Position;
 
@@ -15,15 +16,26 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -43,6 +55,12 @@ import java.util.stream.Collectors;
 /// methods block until the cluster answers, which it does not while time is paused. Any thread may
 /// call.
 public final class Administrator implements AutoCloseable {
+    /// How the users of lessons log in.
+    static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_256;
+
+    /// The fewest that Kafka accepts.
+    private static final int SCRAM_ITERATIONS = 4_096;
+
     /// The window hides this client, see [dev.vitrine.projection.Projector].
     private static final String CLIENT_ID = "vitrine.admin";
 
@@ -159,6 +177,50 @@ public final class Administrator implements AutoCloseable {
     /// @throws WorkloadException with one sentence when it fails
     public void deleteTopic(String name) {
         answer("cannot delete topic " + name, admin().deleteTopics(List.of(name)).all());
+    }
+
+    boolean hasUser(String user) {
+        return answer("cannot list the users", admin().describeUserScramCredentials().users())
+                .contains(user);
+    }
+
+    void createUser(String user, String password) {
+        var credential =
+                new UserScramCredentialUpsertion(
+                        user, new ScramCredentialInfo(MECHANISM, SCRAM_ITERATIONS), password);
+        answer(
+                "cannot create user " + user,
+                admin().alterUserScramCredentials(List.of(credential)).all());
+    }
+
+    void deleteUser(String user) {
+        var credential = new UserScramCredentialDeletion(user, MECHANISM);
+        answer(
+                "cannot delete user " + user,
+                admin().alterUserScramCredentials(List.of(credential)).all());
+    }
+
+    /// Adds or removes an ACL.
+    ///
+    /// @throws WorkloadException with one sentence when it is rejected
+    public void setAcl(AclRule acl, boolean exists) {
+        ResourcePattern resource =
+                new ResourcePattern(
+                        ResourceType.fromString(acl.resourceType()),
+                        acl.resourceName(),
+                        acl.isPrefix() ? PatternType.PREFIXED : PatternType.LITERAL);
+        AccessControlEntry entry =
+                new AccessControlEntry(
+                        acl.principal(),
+                        acl.host(),
+                        AclOperation.fromString(acl.operation()),
+                        acl.allows() ? AclPermissionType.ALLOW : AclPermissionType.DENY);
+        AclBinding binding = new AclBinding(resource, entry);
+        if (exists) {
+            answer("cannot add the ACL", admin().createAcls(List.of(binding)).all());
+        } else {
+            answer("cannot remove the ACL", admin().deleteAcls(List.of(binding.toFilter())).all());
+        }
     }
 
     /// Moves a partition to other brokers. Returns when the move has started.

@@ -58,15 +58,15 @@ final class ClientSettings {
             ConsumerConfig.configDef().configKeys();
 
     /// The address for settings that are only checked.
-    private static final String NO_BROKER = "127.0.0.1:0";
+    private static final Bootstrap NO_BROKER = Bootstrap.of("127.0.0.1:0");
 
     private static final int AUDIT_FETCH_WAIT_MS = 10;
     private static final int BACKOFF_MS = 20;
     private static final int BACKOFF_MAX_MS = 200;
 
     /// @throws WorkloadException with one sentence when Kafka's client rejects them
-    static ProducerConfig ofProducer(ProducerPlan plan, String bootstrap) {
-        Map<String, Object> settings = ofClient(plan.name(), bootstrap);
+    static ProducerConfig ofProducer(ProducerPlan plan, Bootstrap bootstrap) {
+        Map<String, Object> settings = ofClient(plan.name(), bootstrap.servers());
         settings.put(ProducerConfig.ACKS_CONFIG, plan.acks());
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, plan.idempotent());
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_TIMEOUT_MS);
@@ -77,6 +77,7 @@ final class ClientSettings {
         settings.put(
                 ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class.getName());
         settings.putAll(plan.settings());
+        settings.putAll(bootstrap.security());
         try {
             return new ProducerConfig(settings);
         } catch (KafkaException e) {
@@ -85,9 +86,16 @@ final class ClientSettings {
     }
 
     /// @throws WorkloadException with one sentence when Kafka's client rejects them
-    static ConsumerConfig ofConsumer(ConsumerPlan plan, String bootstrap) {
-        Map<String, Object> settings = ofReader(plan.name(), bootstrap);
-        if (plan.group().isEmpty()) {
+    static ConsumerConfig ofConsumer(ConsumerPlan plan, Bootstrap bootstrap) {
+        Map<String, Object> settings = ofReader(plan.name(), bootstrap.servers());
+        if (plan.isShared()) {
+            settings.remove(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG);
+            settings.put(ConsumerConfig.GROUP_ID_CONFIG, plan.group());
+            settings.put(ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit");
+            // Otherwise the first member would lock a whole batch.
+            settings.put(ConsumerConfig.SHARE_ACQUIRE_MODE_CONFIG, "record_limit");
+            settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 1);
+        } else if (plan.group().isEmpty()) {
             settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         } else {
             settings.put(ConsumerConfig.GROUP_ID_CONFIG, plan.group());
@@ -100,8 +108,11 @@ final class ClientSettings {
             settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         }
         settings.putAll(plan.settings());
+        settings.putAll(bootstrap.security());
         try {
-            return new ConsumerConfig(settings);
+            return plan.isShared()
+                    ? ClockedClients.shareConfig(settings)
+                    : new ConsumerConfig(settings);
         } catch (KafkaException e) {
             throw rejected("consumer", plan.name(), e);
         }
@@ -182,7 +193,9 @@ final class ClientSettings {
     private static void checkHarmless(ConfigKey key, String value) {
         if (OF_SECURITY.matcher(key.name).matches()) {
             throw new WorkloadException(
-                    key.name + " cannot be set: Vitrine's clients use no TLS, SASL or providers");
+                    key.name
+                            + " cannot be set: Vitrine's clients use no TLS or providers, and log"
+                            + " in with \"user\"");
         }
         if (key.type == ConfigDef.Type.CLASS || CLASS_LISTS.contains(key.name)) {
             for (String name : value.split(",")) {

@@ -18,12 +18,15 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.clients.consumer.GroupProtocol;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.consumer.internals.AsyncKafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.ClassicKafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.ConsumerMetadata;
 import org.apache.kafka.clients.consumer.internals.ConsumerUtils;
 import org.apache.kafka.clients.consumer.internals.FetchBuffer;
 import org.apache.kafka.clients.consumer.internals.OffsetFetcher;
+import org.apache.kafka.clients.consumer.internals.ShareConsumerImpl;
+import org.apache.kafka.clients.consumer.internals.ShareFetchBuffer;
 import org.apache.kafka.clients.consumer.internals.SubscriptionState;
 import org.apache.kafka.clients.consumer.internals.events.ApplicationEventHandler;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -118,7 +121,7 @@ final class ClockedClients {
     // ---- a member by the consumer protocol -----------------------------------------------------
 
     private static Consumer<byte[], byte[]> async(ConsumerConfig config, ClusterTime time) {
-        Constructor<?> constructor = factoriesConstructor();
+        Constructor<?> constructor = factoriesConstructor(AsyncKafkaConsumer.class, 10);
         Class<?>[] types = constructor.getParameterTypes();
         @SuppressWarnings("unchecked")
         Consumer<byte[], byte[]> made =
@@ -135,27 +138,60 @@ final class ClockedClients {
                                         factory(types[7]),
                                         new LinkedBlockingQueue<>(),
                                         Optional.empty()));
+        wakeOnSkip(made, FetchBuffer.class, time);
+        return made;
+    }
+
+    /// For a consumer with a background thread.
+    private static void wakeOnSkip(Object made, Class<?> buffer, ClusterTime time) {
         ApplicationEventHandler background =
-                (ApplicationEventHandler)
-                        field(AsyncKafkaConsumer.class, "applicationEventHandler", made);
-        Object fetched = field(AsyncKafkaConsumer.class, "fetchBuffer", made);
-        Method wakePoll = method(FetchBuffer.class, "wakeup");
+                (ApplicationEventHandler) field(made.getClass(), "applicationEventHandler", made);
+        Object fetched = field(made.getClass(), "fetchBuffer", made);
+        Method wakePoll = method(buffer, "wakeup");
         time.onSkip(() -> {
             background.wakeupNetworkThread();
             call(() -> wakePoll.invoke(fetched));
         });
+    }
+
+    /// The client to which `KafkaShareConsumer` passes all its calls.
+    static ShareConsumer<byte[], byte[]> shareConsumer(ConsumerConfig config, ClusterTime time) {
+        Constructor<?> constructor = factoriesConstructor(ShareConsumerImpl.class, 9);
+        Class<?>[] types = constructor.getParameterTypes();
+        @SuppressWarnings("unchecked")
+        ShareConsumer<byte[], byte[]> made =
+                (ShareConsumer<byte[], byte[]>)
+                        call(() ->
+                                constructor.newInstance(
+                                        config,
+                                        new ByteArrayDeserializer(),
+                                        new ByteArrayDeserializer(),
+                                        time,
+                                        factory(types[4]),
+                                        factory(types[5]),
+                                        factory(types[6]),
+                                        new LinkedBlockingQueue<>(),
+                                        new LinkedBlockingQueue<>()));
+        wakeOnSkip(made, ShareFetchBuffer.class, time);
         return made;
     }
 
+    /// Kafka's class rejects the settings that a share consumer cannot have. It is not public.
+    static ConsumerConfig shareConfig(Map<String, Object> settings) {
+        String name = ConsumerConfig.class.getPackageName() + ".ShareConsumerConfig";
+        return (ConsumerConfig)
+                call(() -> constructor(Class.forName(name), Map.class).newInstance(settings));
+    }
+
     /// The constructor with the time and factories for the parts.
-    private static Constructor<?> factoriesConstructor() {
-        for (Constructor<?> each : AsyncKafkaConsumer.class.getDeclaredConstructors()) {
+    private static Constructor<?> factoriesConstructor(Class<?> of, int parameters) {
+        for (Constructor<?> each : of.getDeclaredConstructors()) {
             Class<?>[] types = each.getParameterTypes();
-            if (types.length == 10 && types[3] == Time.class) {
+            if (types.length == parameters && types[3] == Time.class) {
                 return open(each);
             }
         }
-        throw changed(AsyncKafkaConsumer.class);
+        throw changed(of);
     }
 
     /// Creates a part with the constructor that has the factory's parameters.
@@ -297,11 +333,7 @@ final class ClockedClients {
     /// group.
     static void kill(Consumer<byte[], byte[]> made) {
         if (made instanceof AsyncKafkaConsumer) {
-            // A normal close would leave the group, so only its background thread is stopped.
-            for (String part : List.of("applicationEventHandler", "metrics")) {
-                Object its = field(AsyncKafkaConsumer.class, part, made);
-                Utils.closeQuietly((AutoCloseable) its, part);
-            }
+            stopBackground(made);
             return;
         }
         // Closing commits the positions once more, so they are removed first.
@@ -309,6 +341,17 @@ final class ClockedClients {
         made.close(
                 CloseOptions.timeout(Duration.ZERO)
                         .withGroupMembershipOperation(GroupMembershipOperation.REMAIN_IN_GROUP));
+    }
+
+    static void kill(ShareConsumer<byte[], byte[]> made) {
+        stopBackground(made);
+    }
+
+    /// A normal close would leave the group, so only the background thread is stopped.
+    private static void stopBackground(Object made) {
+        for (String part : List.of("applicationEventHandler", "metrics")) {
+            Utils.closeQuietly((AutoCloseable) field(made.getClass(), part, made), part);
+        }
     }
 
     // ---- an administrator ----------------------------------------------------------------------

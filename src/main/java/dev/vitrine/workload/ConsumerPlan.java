@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 /// @param failures which records it cannot process, and what it does then
 /// @param output where it writes a result for each record
 /// @param settings further settings of Kafka's consumer, which override the lesson's
+/// @param share whether its group is a share group
 public record ConsumerPlan(
         String name,
         String group,
@@ -35,6 +36,8 @@ public record ConsumerPlan(
         int stuckAfter,
         Failures failures,
         Output output,
+        Share share,
+        Login login,
         Map<String, String> settings) {
     public static final int TOPICS_MAX = 20;
     public static final long PROCESSING_MS_MAX = 600_000;
@@ -60,6 +63,20 @@ public record ConsumerPlan(
         /// `after processing`
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    /// How a member of a share group acknowledges its records.
+    public enum Share {
+        /// It is in no share group.
+        NO,
+        /// When it has processed them.
+        AUTOMATIC,
+        /// When an action says so.
+        MANUAL;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -185,6 +202,27 @@ public record ConsumerPlan(
                                 + " stuckAfter, failsOn and writesTo");
             }
         }
+        if (share != Share.NO
+                && (group.isEmpty()
+                        || commit != Commit.AUTO
+                        || !failures.deadLetterTopic().isEmpty()
+                        || !output.equals(Output.NONE)
+                        || settings.containsKey(
+                                ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG))) {
+            throw new WorkloadException(
+                    "a share consumer needs a group, and only acknowledges records: leave out"
+                            + " commit, deadLetterTopic, writesTo, countsBy and"
+                            + " share.acknowledgement.mode");
+        }
+        if (share == Share.MANUAL
+                && (processingMs > 0
+                        || stuckAfter != NEVER_STUCK
+                        || !failures.equals(Failures.NONE))) {
+            throw new WorkloadException(
+                    "a manual share consumer waits for actions: leave out processingMs, stuckAfter"
+                            + " and failsOn");
+        }
+        login.checkWith(settings);
         ClientSettings.checkConsumer(settings);
     }
 
@@ -197,7 +235,7 @@ public record ConsumerPlan(
     Map<String, String> summary() {
         Map<String, String> shown = new LinkedHashMap<>();
         shown.put("protocol", group.isEmpty() ? "assigned" : protocol());
-        if (!group.isEmpty()) {
+        if (!group.isEmpty() && !isShared()) {
             shown.put(
                     "commit",
                     output.isTransactional() ? ShownConsumer.IN_TRANSACTIONS : commit.text());
@@ -270,9 +308,16 @@ public record ConsumerPlan(
                 .with(ProducerConfig.TRANSACTIONAL_ID_CONFIG, output.transactionalId());
     }
 
-    /// `classic` or `consumer`.
+    /// Whether it is a member of a share group.
+    public boolean isShared() {
+        return share != Share.NO;
+    }
+
+    /// `classic`, `consumer` or `share`.
     public String protocol() {
-        return settings.getOrDefault("group.protocol", "classic").toLowerCase(Locale.ROOT);
+        return isShared()
+                ? ShownConsumer.SHARE
+                : settings.getOrDefault("group.protocol", "classic").toLowerCase(Locale.ROOT);
     }
 
     public static ConsumerPlan of(String name, String group, String topic) {
@@ -290,6 +335,8 @@ public record ConsumerPlan(
                 NEVER_STUCK,
                 Failures.NONE,
                 Output.NONE,
+                Share.NO,
+                Login.NONE,
                 settings);
     }
 
@@ -301,27 +348,107 @@ public record ConsumerPlan(
         }
         all.putAll(settings);
         return new ConsumerPlan(
-                name, group, topics, commit, processingMs, stuckAfter, failures, output, all);
+                name,
+                group,
+                topics,
+                commit,
+                processingMs,
+                stuckAfter,
+                failures,
+                output,
+                share,
+                login,
+                all);
     }
 
     public ConsumerPlan with(Commit when, long workMs) {
         return new ConsumerPlan(
-                name, group, topics, when, workMs, stuckAfter, failures, output, settings);
+                name,
+                group,
+                topics,
+                when,
+                workMs,
+                stuckAfter,
+                failures,
+                output,
+                share,
+                login,
+                settings);
     }
 
     public ConsumerPlan withStuckAfter(int records) {
         return new ConsumerPlan(
-                name, group, topics, commit, processingMs, records, failures, output, settings);
+                name,
+                group,
+                topics,
+                commit,
+                processingMs,
+                records,
+                failures,
+                output,
+                share,
+                login,
+                settings);
     }
 
     public ConsumerPlan withFailures(Failures others) {
         return new ConsumerPlan(
-                name, group, topics, commit, processingMs, stuckAfter, others, output, settings);
+                name,
+                group,
+                topics,
+                commit,
+                processingMs,
+                stuckAfter,
+                others,
+                output,
+                share,
+                login,
+                settings);
     }
 
     public ConsumerPlan withOutput(Output other) {
         return new ConsumerPlan(
-                name, group, topics, commit, processingMs, stuckAfter, failures, other, settings);
+                name,
+                group,
+                topics,
+                commit,
+                processingMs,
+                stuckAfter,
+                failures,
+                other,
+                share,
+                login,
+                settings);
+    }
+
+    public ConsumerPlan with(Share other) {
+        return new ConsumerPlan(
+                name,
+                group,
+                topics,
+                commit,
+                processingMs,
+                stuckAfter,
+                failures,
+                output,
+                other,
+                login,
+                settings);
+    }
+
+    public ConsumerPlan with(Login other) {
+        return new ConsumerPlan(
+                name,
+                group,
+                topics,
+                commit,
+                processingMs,
+                stuckAfter,
+                failures,
+                output,
+                share,
+                other,
+                settings);
     }
 
     /// With this setting; an empty value removes it.
@@ -335,6 +462,8 @@ public record ConsumerPlan(
                 stuckAfter,
                 failures,
                 output,
+                share,
+                login,
                 ClientSettings.with(settings, setting, value));
     }
 

@@ -33,7 +33,7 @@ final class DeadLetters implements AutoCloseable {
     private long written;
     private boolean closed;
 
-    DeadLetters(ConsumerPlan consumer, String bootstrap, Clock clock, Consumer<Event> events) {
+    DeadLetters(ConsumerPlan consumer, Bootstrap bootstrap, Clock clock, Consumer<Event> events) {
         this.client = consumer.deadLetterProducer();
         this.topic = consumer.failures().deadLetterTopic();
         this.time = new ClusterTime(clock);

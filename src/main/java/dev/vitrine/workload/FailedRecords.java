@@ -27,7 +27,7 @@ final class FailedRecords implements AutoCloseable {
         }
     }
 
-    FailedRecords(ConsumerPlan consumer, String bootstrap, Clock clock, Consumer<Event> events) {
+    FailedRecords(ConsumerPlan consumer, Bootstrap bootstrap, Clock clock, Consumer<Event> events) {
         this.plan = consumer.failures();
         this.deadLetters =
                 plan.deadLetterTopic().isEmpty()

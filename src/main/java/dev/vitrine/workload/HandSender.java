@@ -130,7 +130,7 @@ public final class HandSender implements AutoCloseable {
                         .with(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, answerMs)
                         .with(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, answerMs);
         ClusterTime time = new ClusterTime(clock);
-        ProducerConfig config = ClientSettings.ofProducer(plan, bootstrap.get());
+        ProducerConfig config = ClientSettings.ofProducer(plan, Bootstrap.of(bootstrap.get()));
         Client client = new Client(ClockedClients.producer(config, time), time);
         waiting.add(client);
         return client;

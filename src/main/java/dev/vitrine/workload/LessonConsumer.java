@@ -94,7 +94,7 @@ public final class LessonConsumer extends ReadingClient {
 
     LessonConsumer(
             ConsumerPlan plan,
-            String bootstrap,
+            Bootstrap bootstrap,
             String run,
             Ledger ledger,
             ConsumerHistory history,
@@ -318,15 +318,6 @@ public final class LessonConsumer extends ReadingClient {
         }
     }
 
-    private void received(ConsumerRecord<byte[], byte[]> record) {
-        RecordId id = RecordId.ofRun(record, run);
-        long duplicates = ledger.consumed(plan.name()).duplicates();
-        ledger.read(
-                plan.name(), plan.group(), id, record.topic(), record.partition(), record.offset());
-        Ledger.Consumed totals = ledger.consumed(plan.name());
-        history.add(plan.name(), record, id, totals, totals.duplicates() > duplicates);
-    }
-
     /// Processes a record for the planned time.
     ///
     /// @return false when the consumer must stop meanwhile
@@ -342,7 +333,7 @@ public final class LessonConsumer extends ReadingClient {
         if (output != null) {
             output.write(record);
         }
-        received(record);
+        countRead(record, run, ledger, history);
         done++;
         return true;
     }

@@ -108,7 +108,7 @@ public final class LessonProducer {
 
     LessonProducer(
             ProducerPlan plan,
-            String bootstrap,
+            Bootstrap bootstrap,
             String run,
             Ledger ledger,
             Clock clock,

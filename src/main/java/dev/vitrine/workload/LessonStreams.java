@@ -52,13 +52,14 @@ final class LessonStreams extends ReadingClient {
     private volatile boolean crashing;
     private volatile boolean ended;
 
-    LessonStreams(ConsumerPlan plan, String bootstrap, Clock clock, StreamsReports reports) {
+    LessonStreams(ConsumerPlan plan, Bootstrap bootstrap, Clock clock, StreamsReports reports) {
         this.plan = plan;
         this.clock = clock;
         this.reports = reports;
         this.clients = new StreamsClients(plan, clock, reports);
         this.thread = ClusterTime.newThread("streams-" + plan.name(), this::run);
-        settings.putAll(ClientSettings.ofAdmin(plan.name(), bootstrap));
+        settings.putAll(ClientSettings.ofAdmin(plan.name(), bootstrap.servers()));
+        settings.putAll(bootstrap.security());
         settings.put(StreamsConfig.APPLICATION_ID_CONFIG, plan.group());
         settings.put(StreamsConfig.STATE_DIR_CONFIG, folder.getPath());
         settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, COMMIT_MS);

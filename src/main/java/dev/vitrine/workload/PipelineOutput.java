@@ -48,7 +48,7 @@ final class PipelineOutput {
 
     PipelineOutput(
             ConsumerPlan consumer,
-            String bootstrap,
+            Bootstrap bootstrap,
             String run,
             Ledger ledger,
             Clock clock,

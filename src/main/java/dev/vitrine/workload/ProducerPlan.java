@@ -33,6 +33,7 @@ public record ProducerPlan(
         int recordBytes,
         Filling filling,
         double recordsPerSecond,
+        Login login,
         Map<String, String> settings) {
     public static final int KEYS_MAX = 1_000;
     public static final int CONTENT_CHARS_MAX = 200;
@@ -66,6 +67,7 @@ public record ProducerPlan(
                     "a record has 0 to " + RECORD_BYTES_MAX + " bytes, not " + recordBytes);
         }
         checkRate(recordsPerSecond);
+        login.checkWith(settings);
         ClientSettings.checkProducer(settings);
     }
 
@@ -92,6 +94,7 @@ public record ProducerPlan(
                 recordBytes,
                 Filling.DOTS,
                 recordsPerSecond,
+                Login.NONE,
                 settings);
     }
 
@@ -137,6 +140,7 @@ public record ProducerPlan(
                 recordBytes,
                 filling,
                 changedRate,
+                login,
                 changedSettings);
     }
 

@@ -1,7 +1,11 @@
 package dev.vitrine.workload;
 
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
 /// What the [Workload] runs for a [ConsumerPlan].
-public abstract sealed class ReadingClient permits LessonConsumer, LessonStreams {
+
+public abstract sealed class ReadingClient
+        permits LessonConsumer, LessonShareConsumer, LessonStreams {
     ReadingClient() {}
 
     public abstract ConsumerPlan plan();
@@ -22,4 +26,22 @@ public abstract sealed class ReadingClient permits LessonConsumer, LessonStreams
     abstract void crash();
 
     abstract boolean isStopped();
+
+    /// Enters a processed record into the ledger and the history.
+    ///
+    /// @return the consumer's new totals
+    final Ledger.Consumed countRead(
+            ConsumerRecord<byte[], byte[]> record,
+            String run,
+            Ledger ledger,
+            ConsumerHistory history) {
+        ConsumerPlan plan = plan();
+        RecordId id = RecordId.ofRun(record, run);
+        long duplicates = ledger.consumed(plan.name()).duplicates();
+        ledger.read(
+                plan.name(), plan.group(), id, record.topic(), record.partition(), record.offset());
+        Ledger.Consumed totals = ledger.consumed(plan.name());
+        history.add(plan.name(), record, id, totals, totals.duplicates() > duplicates);
+        return totals;
+    }
 }

@@ -16,6 +16,13 @@ public record ShownConsumer(Map<String, String> settings) {
 
     public static final String RESET = ConsumerConfig.AUTO_OFFSET_RESET_CONFIG;
 
+    /// The protocol of a member of a share group.
+    public static final String SHARE = "share";
+
+    public boolean isShared() {
+        return SHARE.equals(settings.get("protocol"));
+    }
+
     /// Its `auto.offset.reset`.
     public String reset() {
         return settings.getOrDefault(RESET, "earliest");

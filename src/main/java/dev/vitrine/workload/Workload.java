@@ -36,6 +36,7 @@ public final class Workload implements AutoCloseable {
     private final ConsumerHistory history = new ConsumerHistory();
     private final Administrator administrator;
     private final HandSender hand;
+    private final Users users;
 
     /// Identifies this run's records. The data folder may contain those of an earlier run.
     private final String run;
@@ -60,6 +61,7 @@ public final class Workload implements AutoCloseable {
         this.events = events;
         this.ledger = new Ledger(clock::nowMs);
         this.administrator = new Administrator(bootstrap, clock);
+        this.users = new Users(administrator);
         this.hand = new HandSender(bootstrap, clock);
         this.run = Long.toString(clock.nowMs(), BASE_36);
     }
@@ -95,7 +97,7 @@ public final class Workload implements AutoCloseable {
     public synchronized LessonProducer startProducer(ProducerPlan plan) {
         checkFree(plan.name());
         LessonProducer started =
-                new LessonProducer(plan, bootstrap.get(), run, ledger, clock, events);
+                new LessonProducer(plan, bootstrapOf(plan.login()), run, ledger, clock, events);
         producers.put(plan.name(), started);
         started.start(heldRates.remove(plan.name()));
         return started;
@@ -120,7 +122,7 @@ public final class Workload implements AutoCloseable {
         synchronized (this) {
             checkFree(plan.name());
             LessonProducer next =
-                    new LessonProducer(plan, bootstrap.get(), run, ledger, clock, events);
+                    new LessonProducer(plan, bootstrapOf(plan.login()), run, ledger, clock, events);
             producers.put(plan.name(), next);
             next.startAfter(before, isPaused);
         }
@@ -131,18 +133,41 @@ public final class Workload implements AutoCloseable {
     /// @throws WorkloadException with one sentence when it fails
     public synchronized ReadingClient startConsumer(ConsumerPlan plan) {
         checkFree(plan.name());
-        ReadingClient started =
-                plan.isStreams()
-                        ? new LessonStreams(
-                                plan,
-                                bootstrap.get(),
-                                clock,
-                                new StreamsReports(plan, run, ledger, history, clock, events))
-                        : new LessonConsumer(
-                                plan, bootstrap.get(), run, ledger, history, clock, events);
+        ReadingClient started = newConsumer(plan);
         consumers.put(plan.name(), started);
         started.start();
         return started;
+    }
+
+    private ReadingClient newConsumer(ConsumerPlan plan) {
+        Bootstrap brokers = bootstrapOf(plan.login());
+        if (plan.isStreams()) {
+            return new LessonStreams(
+                    plan,
+                    brokers,
+                    clock,
+                    new StreamsReports(plan, run, ledger, history, clock, events));
+        }
+        return plan.isShared()
+                ? new LessonShareConsumer(plan, brokers, run, ledger, history, clock, events)
+                : new LessonConsumer(plan, brokers, run, ledger, history, clock, events);
+    }
+
+    private Bootstrap bootstrapOf(Login login) {
+        return login.user().isEmpty() ? Bootstrap.of(bootstrap.get()) : users.bootstrap(login);
+    }
+
+    /// Lets a share consumer acknowledge the record that it holds, or else its next one.
+    ///
+    /// @throws WorkloadException when it is not running, or does not wait for actions
+    public synchronized void acknowledge(String consumer, Acknowledgement type) {
+        if (!(consumers.get(consumer) instanceof LessonShareConsumer member)
+                || member.isStopped()
+                || member.plan().share() != ConsumerPlan.Share.MANUAL) {
+            throw new WorkloadException(
+                    consumer + " is not a running consumer with \"share\": \"manual\"");
+        }
+        member.acknowledge(type);
     }
 
     private void checkFree(String name) {
@@ -389,6 +414,10 @@ public final class Workload implements AutoCloseable {
         consumers.values().forEach(ReadingClient::timeSkipped);
         administrator.timeSkipped();
         hand.timeSkipped();
+    }
+
+    public Users users() {
+        return users;
     }
 
     public HandSender hand() {

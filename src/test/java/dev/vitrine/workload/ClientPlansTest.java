@@ -41,7 +41,7 @@ final class ClientPlansTest {
     }
 
     private static ConsumerConfig settings(ConsumerPlan plan) {
-        return ClientSettings.ofConsumer(plan, NO_BROKER);
+        return ClientSettings.ofConsumer(plan, Bootstrap.of(NO_BROKER));
     }
 
     @Test
@@ -190,7 +190,9 @@ final class ClientPlansTest {
                                 producer,
                                 producer.withRecordsPerSecond(1),
                                 producer.with("linger.ms", "7")))
-                .map(plan -> ClientSettings.ofProducer(plan, NO_BROKER).getLong("linger.ms"))
+                .map(plan ->
+                        ClientSettings.ofProducer(plan, Bootstrap.of(NO_BROKER))
+                                .getLong("linger.ms"))
                 .containsExactly(200L, 5L, 7L);
     }
 
@@ -289,7 +291,8 @@ final class ClientPlansTest {
     }
 
     private FailedRecords failures(Failures plan) {
-        return new FailedRecords(consumer.withFailures(plan), NO_BROKER, () -> 0, _ -> {});
+        return new FailedRecords(
+                consumer.withFailures(plan), Bootstrap.of(NO_BROKER), () -> 0, _ -> {});
     }
 
     private static ConsumerRecord<byte[], byte[]> record(String value) {

@@ -176,6 +176,7 @@ public final class Activity {
                         .noneMatch(plan ->
                                 plan.stuckAfter() != ConsumerPlan.NEVER_STUCK
                                         || plan.commit() == ConsumerPlan.Commit.NEVER
+                                        || plan.share() == ConsumerPlan.Share.MANUAL
                                         || workload.isPaused(plan.name()));
         return group.state() != GroupState.STABLE
                 || !members.equals(names)

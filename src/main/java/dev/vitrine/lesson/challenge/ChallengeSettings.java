@@ -190,6 +190,8 @@ public final class ChallengeSettings {
                 like.stuckAfter(),
                 like.failures(),
                 like.output(),
+                like.share(),
+                like.login(),
                 like.settings());
     }
 
@@ -266,6 +268,9 @@ public final class ChallengeSettings {
                     Action.Send _,
                     Action.DeleteKey _,
                     Action.OfProgram _,
+                    Action.Acknowledge _,
+                    Action.SetUser _,
+                    Action.SetAcl _,
                     Action.Transact _,
                     Action.AddBroker _,
                     Action.Command _,

@@ -6,6 +6,7 @@ import dev.vitrine.event.Event.Count;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.ClientMetadata;
+import dev.vitrine.projection.snapshot.Denial;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -105,6 +106,19 @@ record ClientFunctions(Snapshot snapshot, boolean hasProgram) {
                         .mapToLong(part)
                         .reduce(Long::sum)
                         .orElse(Value.NONE));
+    }
+
+    Value loggedIn(String name) {
+        return Value.of(
+                snapshot.rights().users().keySet().stream().anyMatch(each -> is(name, each)));
+    }
+
+    Value denied(String name) {
+        return Value.of(
+                snapshot.rights().denials().entrySet().stream()
+                        .anyMatch(each ->
+                                is(name, each.getKey())
+                                        && each.getValue() instanceof Denial.OfRight));
     }
 
     Value gaveUp(String name) {

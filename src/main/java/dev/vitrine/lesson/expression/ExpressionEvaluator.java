@@ -238,6 +238,16 @@ public final class ExpressionEvaluator {
             case MEMBER_EPOCH -> groups().memberEpoch(name(arguments));
             case LAG_OF -> groups().lag(name(arguments), partition(arguments, 1));
             case COMMITTED -> groups().committed(name(arguments), partition(arguments, 1));
+            case LOCKED_BY -> groups().lockedBy(name(arguments), partition(arguments, 1));
+            case LOCKED, ACCEPTED, ARCHIVED ->
+                    groups().offsets(function, name(arguments), partition(arguments, 1));
+            case DELIVERIES ->
+                    groups().deliveries(
+                                    name(arguments),
+                                    partition(arguments, 1),
+                                    computed(arguments, 2));
+            case LOGGED_IN -> clients().loggedIn(name(arguments));
+            case DENIED -> clients().denied(name(arguments));
             case OWNED -> groups().owned(name(arguments), name(arguments, 1));
             case READ_TIMES -> readTimes(name(arguments), computed(arguments, 1));
             case BELIEVED -> clients().believed(name(arguments), partition(arguments, 1));

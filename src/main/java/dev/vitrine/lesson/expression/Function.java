@@ -318,6 +318,43 @@ public enum Function {
             "the number of responses with an error that a client received",
             CLIENT,
             ERROR),
+    LOCKED_BY(
+            "lockedBy",
+            NUMBERS,
+            "the offsets that a member of a share group holds",
+            CONSUMER,
+            PARTITION),
+    LOCKED(
+            "locked",
+            NUMBERS,
+            "the offsets that all members of a share group hold",
+            GROUP,
+            PARTITION),
+    ACCEPTED(
+            "accepted",
+            NUMBERS,
+            "the recent offsets that a share group has accepted",
+            GROUP,
+            PARTITION),
+    ARCHIVED(
+            "archived",
+            NUMBERS,
+            "the recent offsets that a share group has rejected, or delivered too often",
+            GROUP,
+            PARTITION),
+    DELIVERIES(
+            "deliveries",
+            NUMBER,
+            "how often a share group has delivered a recent record",
+            GROUP,
+            PARTITION,
+            OFFSET),
+    LOGGED_IN("loggedIn", TRUTH, "whether a client has logged in since its start", CLIENT),
+    DENIED(
+            "denied",
+            TRUTH,
+            "whether a broker has refused a client for a right that is still missing",
+            CLIENT),
     GAVE_UP("gaveUp", TRUTH, "whether a client has stopped because of an error", CLIENT),
     GAVE_UP_WITH(
             "gaveUp",
@@ -546,9 +583,18 @@ public enum Function {
     }
 
     /// Whether `let` must not give this name to a value. Lessons are older than the functions of
-    /// exercises and those that measure, and may use their names.
+    /// exercises, share groups and rights and those that measure, and may use their names.
     public static boolean isReserved(String word) {
-        return called(word).stream().anyMatch(each -> !each.needsProgram() && !each.measures());
+        return called(word).stream()
+                .anyMatch(each ->
+                        !each.needsProgram() && !each.measures() && !each.isOfSharesOrRights());
+    }
+
+    private boolean isOfSharesOrRights() {
+        return switch (this) {
+            case LOCKED_BY, LOCKED, ACCEPTED, ARCHIVED, DELIVERIES, LOGGED_IN, DENIED -> true;
+            default -> false;
+        };
     }
 
     public static List<String> all() {

@@ -1,8 +1,11 @@
 package dev.vitrine.lesson.expression;
 
+import dev.vitrine.event.DeliveryState;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.GroupHistory;
 import dev.vitrine.projection.snapshot.GroupState;
+import dev.vitrine.projection.snapshot.ShareSpan;
+import dev.vitrine.projection.snapshot.SharedPartition;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
@@ -12,12 +15,17 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// The functions about consumer groups.
+/// The functions about consumer groups and share groups.
 record GroupFunctions(Snapshot snapshot) {
+    /// A set has the newest offsets. No share group can lock more.
+    private static final int OFFSETS_MAX = 10_000;
+
     Value ofGroup(Function function, String name) {
         GroupView group = snapshot.group(name);
         if (group == null) {
@@ -156,5 +164,51 @@ record GroupFunctions(Snapshot snapshot) {
                         .filter(id -> id.topic().equals(topic))
                         .map(TopicPartition::partition)
                         .toList());
+    }
+
+    Value lockedBy(String consumer, TopicPartition id) {
+        return offsets(
+                groupOf(consumer), id, span -> span.isLocked() && span.client().equals(consumer));
+    }
+
+    Value offsets(Function function, String group, TopicPartition id) {
+        DeliveryState state =
+                switch (function) {
+                    case LOCKED -> DeliveryState.ACQUIRED;
+                    case ACCEPTED -> DeliveryState.ACKNOWLEDGED;
+                    case ARCHIVED -> DeliveryState.ARCHIVED;
+                    default -> throw new IllegalArgumentException(function.name());
+                };
+        return offsets(
+                snapshot.group(group), id, span -> span.state() == state && span.hasRecords());
+    }
+
+    private static Value offsets(
+            @Nullable GroupView group, TopicPartition id, Predicate<ShareSpan> wanted) {
+        if (group == null || !group.isShared()) {
+            return Value.UNKNOWN;
+        }
+        List<Integer> offsets = new ArrayList<>();
+        for (ShareSpan span : group.shares().of(id).spans().reversed()) {
+            for (long at = span.to() - 1;
+                    wanted.test(span) && at >= span.from() && offsets.size() < OFFSETS_MAX;
+                    at--) {
+                offsets.add((int) at);
+            }
+        }
+        return Value.Numbers.of(offsets);
+    }
+
+    Value deliveries(String name, TopicPartition id, Value offset) {
+        GroupView group = snapshot.group(name);
+        if (group == null || !group.isShared() || !(offset instanceof Value.Number(long at))) {
+            return Value.UNKNOWN;
+        }
+        SharedPartition partition = group.shares().of(id);
+        ShareSpan span = partition.at(at);
+        if (span == null) {
+            return at < partition.startOffset() ? Value.UNKNOWN : Value.of(0);
+        }
+        return Value.of(span.deliveries());
     }
 }

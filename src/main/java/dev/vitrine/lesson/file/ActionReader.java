@@ -16,12 +16,14 @@ import dev.vitrine.lesson.expression.ExpressionReader;
 import dev.vitrine.lesson.expression.SymbolTable;
 import dev.vitrine.lesson.json.Json;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.workload.Acknowledgement;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ConsumerPlan.CountsBy;
 import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
+import dev.vitrine.workload.ConsumerPlan.Share;
 import dev.vitrine.workload.CountingTopology;
 import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.HandRecord;
@@ -64,6 +66,7 @@ public final class ActionReader {
     private final Set<String> values = new TreeSet<>();
 
     private boolean countsValues;
+    private RightsFields rights = new RightsFields();
 
     /// @param symbols the names that exist; gets those that the actions create
     ActionReader(String source, SymbolTable symbols) {
@@ -75,7 +78,12 @@ public final class ActionReader {
     ActionReader with(SymbolTable other) {
         ActionReader reader = new ActionReader(source, other);
         reader.recordBytes.putAll(recordBytes);
+        reader.rights = rights;
         return reader;
+    }
+
+    RightsFields rights() {
+        return rights;
     }
 
     /// Reads an action that is not part of a lesson.
@@ -90,6 +98,9 @@ public final class ActionReader {
         for (Json step : steps) {
             for (Json action : step.itemsOf("act")) {
                 if (action instanceof Json.Obj object) {
+                    if (object.fields().containsKey("createUser")) {
+                        action(SchemaFields.of(source, ActionSchema.ACTION, action));
+                    }
                     object.fields().forEach((kind, field) -> collectNames(kind, field.value()));
                 }
             }
@@ -204,6 +215,7 @@ public final class ActionReader {
                             fields.integer("recordBytes"),
                             Filling.called(fields.text("filling")),
                             fields.number("recordsPerSecond"),
+                            rights.login(fields),
                             producerSettings(fields));
             plan.checkSettings();
             recordBytes.put(plan.name(), plan.recordBytes());
@@ -259,7 +271,9 @@ public final class ActionReader {
                             .with(commit(fields), fields.integer("processingMs"))
                             .withStuckAfter(fields.integer("stuckAfter"))
                             .withFailures(failures(fields))
-                            .withOutput(output(fields));
+                            .withOutput(output(fields))
+                            .with(Share.valueOf(fields.text("share").toUpperCase(Locale.ROOT)))
+                            .with(rights.login(fields));
             plan.checkSettings();
             symbols.consumers().add(plan.name());
             if (!plan.failures().deadLetterTopic().isEmpty()) {
@@ -344,6 +358,14 @@ public final class ActionReader {
             case "crashClient" -> new Action.CrashClient(client(fields, kind));
             case "pauseClient" -> new Action.PauseClient(client(fields, kind));
             case "resumeClient" -> new Action.ResumeClient(client(fields, kind));
+            case "accept", "release", "reject" ->
+                    new Action.Acknowledge(
+                            fields.existingName(kind, "consumer", symbols.consumers()),
+                            Acknowledgement.valueOf(kind.toUpperCase(Locale.ROOT)));
+            case "createUser" -> new Action.SetUser(rights.newUser(fields, kind), true);
+            case "deleteUser" -> new Action.SetUser(rights.user(fields, kind), false);
+            case "addAcl" -> new Action.SetAcl(rights.acl(fields.part(kind)), true);
+            case "removeAcl" -> new Action.SetAcl(rights.acl(fields.part(kind)), false);
             case "send" -> send(fields.part(kind));
             case "deleteKey" -> {
                 SchemaFields delete = fields.part(kind);

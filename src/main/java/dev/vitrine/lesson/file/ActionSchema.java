@@ -21,6 +21,7 @@ import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.ConsumerPlan.CountsBy;
+import dev.vitrine.workload.ConsumerPlan.Share;
 import dev.vitrine.workload.Filling;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
@@ -127,6 +128,8 @@ public final class ActionSchema {
                                     + " transactions: those after beginTransaction in one, until a"
                                     + " step commits or aborts it, and otherwise those of each send"
                                     + " in one of their own."),
+                    RightsFields.USER,
+                    RightsFields.WRONG_PASSWORD,
                     field("settings", new Settings(), "More settings of Kafka's producer."));
 
     static final ObjectSchema CONSUMER =
@@ -192,6 +195,15 @@ public final class ActionSchema {
                                     .orElse(CountsBy.NOTHING.text()),
                             "The consumer is a Kafka Streams program that counts its records by key"
                                     + " or by value. Its group is the application.id."),
+                    field(
+                            "share",
+                            new OneOf(Stream.of(Share.values()).map(Share::text).toList())
+                                    .orElse(Share.NO.text()),
+                            "The group is a share group. automatic accepts each record after"
+                                + " processingMs; manual holds it until an action accepts, releases"
+                                + " or rejects it."),
+                    RightsFields.USER,
+                    RightsFields.WRONG_PASSWORD,
                     field("settings", new Settings(), "More settings of Kafka's consumer."));
 
     static final ObjectSchema SEND =
@@ -399,6 +411,27 @@ public final class ActionSchema {
                             "Pauses a client: a consumer stops fetching but stays in its group; a"
                                     + " producer sends only when a step says so."),
                     field("resumeClient", new Text(), "Resumes a paused client."),
+                    field(
+                            "accept",
+                            new Text(),
+                            "Makes a manual share consumer accept its record: it is done."),
+                    field(
+                            "release",
+                            new Text(),
+                            "Makes a manual share consumer release its record: any member may get"
+                                    + " it again."),
+                    field(
+                            "reject",
+                            new Text(),
+                            "Makes a manual share consumer reject its record: nobody gets it"
+                                    + " again."),
+                    field("createUser", new Text(), "Creates a user with a random password."),
+                    field(
+                            "deleteUser",
+                            new Text(),
+                            "Deletes a user. Its open connections and its ACLs stay."),
+                    field("addAcl", new Part(RightsFields.ACL), "Adds an ACL."),
+                    field("removeAcl", new Part(RightsFields.ACL), "Removes an ACL."),
                     field("send", new Part(SEND), "Makes a producer send records."),
                     field(
                             "deleteKey",

@@ -419,6 +419,7 @@ final class LessonLinter {
                                     Action.Send _,
                                     Action.DeleteKey _,
                                     Action.OfProgram _,
+                                    Action.Acknowledge _,
                                     Action.Transact _,
                                     Action.AddBroker _,
                                     Action.Command _,

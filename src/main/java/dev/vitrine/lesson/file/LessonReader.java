@@ -137,6 +137,8 @@ public final class LessonReader {
                 symbols.controllers(),
                 racks,
                 settings,
+                actions.rights().users(fields),
+                fields.parts("acls", actions.rights()::acl),
                 fields.parts("topics", actions::topic),
                 new Clients(
                         fields.parts("producers", actions::producer),

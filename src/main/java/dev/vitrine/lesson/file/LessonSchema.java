@@ -24,6 +24,7 @@ import dev.vitrine.lesson.file.ObjectSchema.Kind.Scalar;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Settings;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Text;
 import dev.vitrine.lesson.file.ObjectSchema.Kind.Whole;
+import dev.vitrine.workload.Users;
 
 import java.util.Arrays;
 import java.util.List;
@@ -310,6 +311,16 @@ public final class LessonSchema {
                             new Items(new Text(), 1, BROKERS_MAX),
                             "The racks of the brokers, in order."),
                     field("settings", new Settings(), "Kafka settings of all brokers."),
+                    field(
+                            "users",
+                            new Items(new Text(), 1, Users.USERS_MAX),
+                            "Users that clients can log in as. Each run makes new passwords. With"
+                                    + " users, the brokers check ACLs."),
+                    field(
+                            "acls",
+                            new Items(new Part(RightsFields.ACL), 0, ITEMS_MAX),
+                            "ACLs that exist from the start. A user may do only what an ACL"
+                                    + " allows."),
                     field(
                             "topics",
                             new Items(new Part(ActionSchema.TOPIC), 0, ITEMS_MAX),

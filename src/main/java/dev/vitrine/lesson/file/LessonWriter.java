@@ -119,6 +119,8 @@ public final class LessonWriter {
         json.put("controllers", topology.controllers());
         json.put("racks", topology.racks());
         json.put("settings", topology.settings());
+        json.put("users", topology.users());
+        json.parts("acls", topology.acls(), RightsFields::write);
         json.parts("topics", topology.topics(), LessonWriter::write);
         Clients clients = topology.clients();
         json.parts("producers", clients.producers(), (part, start) -> write(part, start.plan()));
@@ -341,6 +343,11 @@ public final class LessonWriter {
             case Action.StopClient(String client) -> json.put("stopClient", client);
             case Action.PauseClient(String client) -> json.put("pauseClient", client);
             case Action.ResumeClient(String client) -> json.put("resumeClient", client);
+            case Action.Acknowledge(String consumer, var type) -> json.put(type.word(), consumer);
+            case Action.SetUser(String user, boolean exists) ->
+                    json.put(exists ? "createUser" : "deleteUser", user);
+            case Action.SetAcl(var acl, boolean exists) ->
+                    RightsFields.write(json.part(exists ? "addAcl" : "removeAcl"), acl);
             case Action.StartProgram() -> json.put("program", "start");
             case Action.CloseInput() -> json.put("program", "closeInput");
             case Action.KillProgram() -> json.put("program", "kill");
@@ -452,6 +459,7 @@ public final class LessonWriter {
         }
         json.put("recordsPerSecond", plan.recordsPerSecond());
         json.put("transactionalId", plan.transactionalId());
+        RightsFields.write(json, plan.login());
         json.put("settings", plan.with(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "").settings());
     }
 
@@ -468,6 +476,8 @@ public final class LessonWriter {
         json.put("writesTo", plan.output().topic());
         json.put("transactionalId", plan.output().transactionalId());
         json.put("countsBy", plan.output().countsBy().text());
+        json.put("share", plan.share().text());
+        RightsFields.write(json, plan.login());
         json.put("settings", plan.settings());
     }
 }

@@ -92,6 +92,8 @@ public final class LessonFromSession {
                 with.controllers(),
                 with.racks(),
                 settings,
+                with.users(),
+                List.of(),
                 List.of(),
                 new Clients(List.of(), List.of()));
     }

@@ -34,6 +34,12 @@ public final class InvariantsFold implements Copyable {
         if (event instanceof Event.RequestReceived || event instanceof Event.ResponseSent) {
             return;
         }
+        if (event instanceof Event.SharePartitionLoaded
+                && !(rules.getLast() instanceof OneHolder)) {
+            // Only a cluster with share groups lists it.
+            rules.add(new OneHolder());
+            rules.getLast().checks(inOrder);
+        }
         identities.accept(event);
         durability.accept(event);
         disks.accept(event);

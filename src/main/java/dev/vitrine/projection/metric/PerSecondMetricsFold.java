@@ -83,7 +83,7 @@ final class PerSecondMetricsFold implements Copyable {
         RequestApi api = RequestApi.of(request.api());
         if (api == RequestApi.PRODUCE) {
             produce.add(ms);
-        } else if (api == RequestApi.FETCH) {
+        } else if (api.fetches()) {
             fetch.add(ms);
             second.bytesOut += answer.recordBytes();
             // The app's clients report what they read themselves.

@@ -147,13 +147,7 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
                             setting(BrokerSettings.GROUP_MIN_SESSION_TIMEOUT_MS),
                             setting(BrokerSettings.GROUP_MAX_SESSION_TIMEOUT_MS));
             case GROUP_MAX_SIZE_REACHED ->
-                    Message.of(
-                            "group %s is full: %s",
-                            group,
-                            setting(
-                                    is(ApiKeys.JOIN_GROUP)
-                                            ? BrokerSettings.GROUP_MAX_SIZE
-                                            : BrokerSettings.GROUP_CONSUMER_MAX_SIZE));
+                    Message.of("group %s is full: %s", group, setting(maxSize()));
             case INCONSISTENT_GROUP_PROTOCOL ->
                     Message.of(
                             "its partition.assignment.strategy does not match that of group %s",
@@ -171,6 +165,15 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
                             setting(BrokerSettings.OFFSET_METADATA_MAX_BYTES));
             default -> Message.EMPTY;
         };
+    }
+
+    private Setting maxSize() {
+        if (is(ApiKeys.SHARE_GROUP_HEARTBEAT)) {
+            return BrokerSettings.of("group.share.max.size");
+        }
+        return is(ApiKeys.JOIN_GROUP)
+                ? BrokerSettings.GROUP_MAX_SIZE
+                : BrokerSettings.GROUP_CONSUMER_MAX_SIZE;
     }
 
     /// Why a topic that a client needs does not exist.

@@ -1,9 +1,11 @@
 package dev.vitrine.projection.refusal;
 
+import dev.vitrine.event.AclRule;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
 import dev.vitrine.projection.snapshot.ClientsFold;
 import dev.vitrine.projection.snapshot.Copyable;
+import dev.vitrine.projection.snapshot.Denial;
 import dev.vitrine.projection.snapshot.SnapshotLimits;
 import dev.vitrine.text.Message;
 
@@ -57,6 +59,26 @@ public final class RefusalsFold implements Copyable {
         switch (event) {
             case Event.RequestReceived e -> received(e);
             case Event.ResponseSent e -> answered(e, found);
+            case Event.AccessDenied e ->
+                    denied(
+                            e,
+                            e.connection(),
+                            e.clientId(),
+                            new Denial.OfRight(
+                                    e.node(),
+                                    Names.shown(AclRule.userOf(e.principal())),
+                                    e.api(),
+                                    e.operation(),
+                                    e.resourceType(),
+                                    Names.shown(e.resourceName())),
+                            found);
+            case Event.LoginFailed e ->
+                    denied(
+                            e,
+                            e.connection(),
+                            e.clientId(),
+                            new Denial.OfLogin(e.node(), e.user(), e.why()),
+                            found);
             case Event.FrameRefused e -> closed(e, found);
             case Event.ClientThrottled e -> throttled(e, found);
             case Event.ClientStarted e -> remember(ofApp, e.client());
@@ -179,6 +201,17 @@ public final class RefusalsFold implements Copyable {
                             why);
             found.accept(
                     new Refusal(atMs, answer.node(), answer.connection(), cause.client(), text));
+        }
+    }
+
+    private void denied(
+            Event event, long connection, String client, Denial denial, Consumer<Refusal> found) {
+        Message why = denial.message();
+        if (!ofApp.contains(client)
+                && remember(said, new Cause(client, why.template(), why.toString()))) {
+            Message text =
+                    Message.of("broker %s refused %s: %s", event.node(), Names.client(client), why);
+            found.accept(new Refusal(event.atMs(), event.node(), connection, client, text));
         }
     }
 

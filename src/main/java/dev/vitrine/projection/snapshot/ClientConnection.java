@@ -12,6 +12,11 @@ import java.util.List;
 final class ClientConnection implements Copyable {
     static final int NO_REQUEST = -1;
 
+    /// In place of a principal.
+    static final String LOGIN_FAILED = "?";
+
+    private static final String ANONYMOUS = "User:ANONYMOUS";
+
     final Wire wire;
     final String clientId;
     final String software;
@@ -38,6 +43,9 @@ final class ClientConnection implements Copyable {
 
     String group = "";
 
+    /// Empty while it may still log in.
+    String principal = "";
+
     /// Of the newest request as a member or producer; null in recordings up to version 8.
     Event.@Nullable Sender sender;
 
@@ -58,6 +66,9 @@ final class ClientConnection implements Copyable {
     boolean learn(Event.RequestReceived request, List<TopicPartition> about) {
         ClientRole ofRequest = ClientRole.of(request);
         RequestApi api = RequestApi.of(request.api());
+        if (principal.isEmpty() && api != RequestApi.OTHER) {
+            principal = ANONYMOUS;
+        }
         boolean wasUsed = isUsed();
         ClientRole before = role;
         role = role.then(ofRequest);
@@ -72,8 +83,12 @@ final class ClientConnection implements Copyable {
             return false;
         }
         produces |= api == RequestApi.PRODUCE;
-        fetches |= api == RequestApi.FETCH;
-        isOfMember |= role == ClientRole.CONSUMER && !request.group().isEmpty();
+        fetches |= api.fetches();
+        isOfMember |=
+                role == ClientRole.CONSUMER
+                        && !request.group().isEmpty()
+                        && api != RequestApi.SHARE_FETCH
+                        && api != RequestApi.SHARE_ACKNOWLEDGE;
         partitions = about.isEmpty() ? partitions : about;
         sender = request.sender() == null ? sender : request.sender();
         boolean namesGroup = group.isEmpty() && !request.group().isEmpty();

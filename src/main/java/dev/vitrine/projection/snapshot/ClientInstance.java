@@ -43,6 +43,7 @@ final class ClientInstance implements Copyable {
     private Map<String, List<Integer>> assignment = Map.of();
     private final Set<String> assignedTopics = new TreeSet<>();
     private String software = "";
+    private String principal = "";
     private boolean wasMember;
     private boolean hasFetched;
     private @Nullable String transactionalId;
@@ -87,6 +88,7 @@ final class ClientInstance implements Copyable {
         role = role.then(connection.role);
         software = software.isEmpty() ? connection.software : software;
         group = connection.group.isEmpty() ? group : connection.group;
+        principal = principal.isEmpty() ? connection.principal : principal;
         hasFetched |= connection.fetches;
         wasMember |= connection.isOfMember;
         if (firstCorrelationId == ClientConnection.NO_REQUEST) {
@@ -127,6 +129,7 @@ final class ClientInstance implements Copyable {
     boolean mayOwn(ClientConnection connection) {
         return isNamedBy(connection)
                 || !(differ(software, connection.software)
+                        || isAnotherUser(connection)
                         || hasAnotherRole(connection)
                         || isAnotherConsumer(connection)
                         || isAnotherProducer(connection)
@@ -180,6 +183,10 @@ final class ClientInstance implements Copyable {
         return (!role.isCertain() && !connections.isEmpty())
                 || (!group.isEmpty() && group.equals(connection.group))
                 || connection.partitions.stream().anyMatch(id -> topics.contains(id.topic()));
+    }
+
+    boolean isAnotherUser(ClientConnection connection) {
+        return differ(principal, connection.principal);
     }
 
     private boolean hasAnotherRole(ClientConnection connection) {

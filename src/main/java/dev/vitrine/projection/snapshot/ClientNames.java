@@ -69,6 +69,17 @@ public final class ClientNames implements Copyable {
                     List.copyOf(connections.keySet()).stream()
                             .filter(wire -> wire.node() == e.node())
                             .forEach(wire -> closed(wire, e.atMs(), true));
+            case Event.ClientLoggedIn e ->
+                    identified(
+                            connection(e.node(), e.connection(), e.clientId()), e.principal(), e);
+            case Event.LoginFailed e ->
+                    identified(
+                            connection(e.node(), e.connection(), e.clientId()),
+                            ClientConnection.LOGIN_FAILED,
+                            e);
+            case Event.AccessDenied e ->
+                    identified(
+                            connection(e.node(), e.connection(), e.clientId()), e.principal(), e);
             case Event.ClientHungUp e -> {
                 ClientConnection connection = connections.get(new Wire(e.node(), e.connection()));
                 if (connection != null) {
@@ -207,6 +218,22 @@ public final class ClientNames implements Copyable {
             if (connection.isOfMember && !client.memberId.isEmpty()) {
                 remember(new Member(client.group, client.memberId), client);
             }
+        }
+    }
+
+    /// A client has one user. A refused connection may send nothing more, so it is decided at once.
+    private void identified(@Nullable ClientConnection connection, String principal, Event by) {
+        if (connection == null) {
+            return;
+        }
+        connection.principal = principal;
+        ClientInstance client = connection.client;
+        if (client == null && by instanceof Event.ClientLoggedIn) {
+            decideIfClear(connection, by.atMs());
+        } else if (client == null || client.isAnotherUser(connection)) {
+            decide(connection, by.atMs());
+        } else {
+            client.learn(connection);
         }
     }
 

@@ -22,7 +22,14 @@ enum ClientRole {
                     TXN_OFFSET_COMMIT,
                     END_TXN ->
                     PRODUCER;
-            case FETCH, SHARE_FETCH, JOIN_GROUP, SYNC_GROUP, HEARTBEAT, CONSUMER_GROUP_HEARTBEAT ->
+            case FETCH,
+                    SHARE_FETCH,
+                    SHARE_ACKNOWLEDGE,
+                    SHARE_GROUP_HEARTBEAT,
+                    JOIN_GROUP,
+                    SYNC_GROUP,
+                    HEARTBEAT,
+                    CONSUMER_GROUP_HEARTBEAT ->
                     CONSUMER;
             case OFFSET_COMMIT ->
                     sender == null || sender.memberId().isEmpty() ? PROBABLY_CONSUMER : CONSUMER;

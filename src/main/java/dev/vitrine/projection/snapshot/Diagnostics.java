@@ -14,6 +14,7 @@ public record Diagnostics(
         List<InvariantResult> checks,
         Metrics metrics,
         List<Incident> incidents,
+        Rights rights,
         Obstacles obstacles,
         TopicCreation topicCreation) {
     public static final Diagnostics EMPTY =
@@ -23,6 +24,7 @@ public record Diagnostics(
                     List.of(),
                     Metrics.EMPTY,
                     List.of(),
+                    Rights.NONE,
                     Obstacles.NONE,
                     TopicCreation.NONE);
 

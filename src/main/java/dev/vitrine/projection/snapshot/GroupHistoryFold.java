@@ -187,6 +187,12 @@ public final class GroupHistoryFold implements Copyable {
             targeted = new TreeSet<>();
         }
         generation = event.generation();
+        if (protocol == GroupProtocol.SHARE) {
+            // Nobody owns a partition. The first assignment came before the protocol was known.
+            ownership.forgetAll(event.atMs());
+            becomes(step.state(), event.atMs());
+            return;
+        }
         Map<TopicPartition, String> owners = new TreeMap<>();
         Map<String, List<TopicPartition>> assignments = new TreeMap<>();
         for (Event.GroupMember member : event.members()) {
@@ -314,6 +320,9 @@ public final class GroupHistoryFold implements Copyable {
     // ---- the consumer protocol -----------------------------------------------------------------
 
     void targeted(Event.TargetAssignmentComputed event) {
+        if (protocol == GroupProtocol.SHARE) {
+            return;
+        }
         view = null;
         targeted = new TreeSet<>();
         event.targets()
@@ -335,6 +344,9 @@ public final class GroupHistoryFold implements Copyable {
         MemberPast member = members.get(event.memberId());
         if (member != null) {
             became(event.memberId(), event.memberEpoch(), member.target());
+        }
+        if (protocol == GroupProtocol.SHARE) {
+            return;
         }
         ownership.has(event.memberId(), ids(event.assigned()), ids(event.pendingRevocation()));
         ownership.readsOnly(targeted::contains, event.atMs());

@@ -1,6 +1,7 @@
 package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.Event;
+import dev.vitrine.text.Message;
 
 import java.util.Arrays;
 
@@ -10,6 +11,8 @@ public enum GroupProtocol {
     CLASSIC("classic"),
     /// The coordinator computes the assignment (KIP-848).
     CONSUMER("consumer"),
+    /// The members share the partitions, and each record is locked for one of them (KIP-932).
+    SHARE("share"),
     /// No coordinator has reported the group yet.
     UNKNOWN("");
 
@@ -24,6 +27,14 @@ public enum GroupProtocol {
                 .filter(protocol -> protocol.name.equals(event.protocolType()))
                 .findFirst()
                 .orElse(UNKNOWN);
+    }
+
+    public Message message() {
+        return switch (this) {
+            case CLASSIC -> Message.of("classic protocol");
+            case SHARE -> Message.of("share protocol");
+            case CONSUMER, UNKNOWN -> Message.of("consumer protocol");
+        };
     }
 
     /// Kafka's name: `classic`.

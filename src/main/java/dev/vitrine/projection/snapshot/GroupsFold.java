@@ -2,6 +2,7 @@ package dev.vitrine.projection.snapshot;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.ReasonText;
+import dev.vitrine.event.ShareChange;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.Lag;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -171,6 +173,10 @@ public final class GroupsFold implements Copyable {
     }
 
     public void paused(Event.ConsumerPaused event) {
+        Group group = groups.get(event.group());
+        if (group != null && group.isShared()) {
+            group.shares.setPaused(event.client(), !event.partitions().isEmpty());
+        }
         GroupHistoryFold past = pasts.get(event.group());
         if (past != null) {
             past.paused(event);
@@ -178,6 +184,7 @@ public final class GroupsFold implements Copyable {
     }
 
     public void clientStopped(Event.ClientStopped event) {
+        groups.values().forEach(group -> group.shares.setPaused(event.client(), false));
         List.copyOf(pasts.values())
                 .forEach(past -> past.clientStopped(event.client(), event.atMs()));
     }
@@ -282,6 +289,47 @@ public final class GroupsFold implements Copyable {
         }
     }
 
+    public void shareLoaded(Event.SharePartitionLoaded event) {
+        Group group = groups.get(event.group());
+        if (group != null) {
+            group.shares.loaded(event);
+        }
+    }
+
+    public void shareReset(Event.ShareStateReset event) {
+        Group group = event.startOffset() < 0 ? groups.get(event.group()) : group(event.group());
+        if (group != null) {
+            group.shares.reset(event);
+        }
+    }
+
+    /// Locks and accepted records are too frequent for the activity list.
+    public void shareChanged(Event.ShareRecordsChanged event) {
+        Group group = groups.get(event.group());
+        if (group == null) {
+            return;
+        }
+        for (ShareSpan span : group.shares.changed(event, name(group.name, event.memberId()))) {
+            if (span.hasRecords() && !span.isLocked() && event.change() != ShareChange.ACCEPTED) {
+                emit(
+                        event.atMs(),
+                        Severity.WARNING,
+                        group.name,
+                        Message.of(
+                                "%s-%s, offset %s: %s",
+                                event.topic(), event.partition(), span.offsets(), span.message()));
+            }
+        }
+    }
+
+    public void partitionChanged(Event.PartitionChanged event) {
+        groups.values().forEach(group -> group.shares.partitionChanged(event));
+    }
+
+    public void nodeEnded(int node) {
+        groups.values().forEach(group -> group.shares.nodeEnded(node));
+    }
+
     public void forgotten(Event.OffsetsForgotten event) {
         Group group = groups.get(event.group());
         if (group == null) {
@@ -322,6 +370,7 @@ public final class GroupsFold implements Copyable {
     public void topicDeleted(String topic, long atMs) {
         List.copyOf(pasts.values()).forEach(past -> past.topicDeleted(topic, atMs));
         for (Group group : groups.values()) {
+            group.shares.topicDeleted(topic);
             group.committed.keySet().removeIf(id -> id.topic().equals(topic));
         }
     }
@@ -372,6 +421,9 @@ public final class GroupsFold implements Copyable {
     }
 
     private long largestLag(Group group) {
+        if (group.isShared()) {
+            return lags(group).stream().mapToLong(Lag::lag).max().orElse(Lag.UNKNOWN);
+        }
         long largest = Lag.UNKNOWN;
         for (Map.Entry<TopicPartition, Long> each : group.committed.entrySet()) {
             PartitionView partition = topics.partition(each.getKey());
@@ -401,7 +453,8 @@ public final class GroupsFold implements Copyable {
                 group.members,
                 lags(group),
                 List.copyOf(group.lagSamples),
-                pastOf(group.name));
+                pastOf(group.name),
+                group.shares.view());
     }
 
     private GroupHistory pastOf(String group) {
@@ -418,10 +471,18 @@ public final class GroupsFold implements Copyable {
         }
         TreeSet<TopicPartition> all = new TreeSet<>(group.committed.keySet());
         all.addAll(owners.keySet());
+        Map<TopicPartition, SharedPartition> shared = new HashMap<>();
+        group.shares.view().partitions().forEach(each -> shared.put(each.id(), each));
+        all.addAll(shared.keySet());
         List<Lag> lags = new ArrayList<>();
         for (TopicPartition id : all) {
             PartitionView partition = topics.partition(id);
-            if (partition != null) {
+            if (partition != null && group.isShared()) {
+                long end = partition.highWatermark();
+                SharedPartition its =
+                        shared.getOrDefault(id, new SharedPartition(id, -1, List.of()));
+                lags.add(new Lag(id, its.startOffset(), end, its.lag(end), ""));
+            } else if (partition != null) {
                 long end = partition.highWatermark();
                 long committed = group.committed.getOrDefault(id, Lag.UNKNOWN);
                 long lag = lag(end, committed);
@@ -446,12 +507,17 @@ public final class GroupsFold implements Copyable {
         final String name;
         final Map<TopicPartition, Long> committed = new TreeMap<>();
         final Deque<Long> lagSamples = new ArrayDeque<>();
+        final SharesFold shares = new SharesFold();
         Event.@Nullable GroupChanged lastChange;
         @Nullable GroupStep step;
         List<MemberView> members = List.of();
 
         Group(String name) {
             this.name = name;
+        }
+
+        boolean isShared() {
+            return step != null && step.protocol() == GroupProtocol.SHARE;
         }
 
         void sample(long lag) {

@@ -60,7 +60,7 @@ final class OutsideClientFold implements Copyable {
     void answered(Event.ResponseSent event) {
         RequestApi api = RequestApi.of(event.api());
         written += api == RequestApi.PRODUCE ? event.records() : 0;
-        read += api == RequestApi.FETCH ? event.records() : 0;
+        read += api.fetches() ? event.records() : 0;
     }
 
     void assigned(Event.GroupMember member) {

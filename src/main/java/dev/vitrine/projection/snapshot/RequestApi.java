@@ -15,6 +15,7 @@ public enum RequestApi {
     METADATA,
     ALTER_PARTITION,
     SHARE_FETCH,
+    SHARE_ACKNOWLEDGE,
     LIST_OFFSETS,
     OFFSET_FOR_LEADER_EPOCH,
     OFFSET_FETCH,
@@ -79,5 +80,10 @@ public enum RequestApi {
     /// @param name `JoinGroup`, as in events, or `JOIN_GROUP`, as in faults
     public static RequestApi of(String name) {
         return BY_NAME.getOrDefault(name, OTHER);
+    }
+
+    /// Whether its answers carry records.
+    public boolean fetches() {
+        return this == FETCH || this == SHARE_FETCH;
     }
 }

@@ -646,7 +646,13 @@ public record Snapshot(
             List<MemberView> members,
             List<Lag> lags,
             List<Long> lagHistory,
-            GroupHistory past) {
+            GroupHistory past,
+            Shares shares) {
+        /// Whether it is a share group.
+        public boolean isShared() {
+            return protocol == GroupProtocol.SHARE;
+        }
+
         /// The groups with members, and then the empty ones, each in their order.
         public static List<GroupView> runningFirst(List<GroupView> groups) {
             return groups.stream()
@@ -677,13 +683,17 @@ public record Snapshot(
                     members,
                     others,
                     lagHistory,
-                    past);
+                    past,
+                    shares);
         }
     }
 
     /// @param clientId the [ClientView#name] of its client
     public record MemberView(String memberId, String clientId, List<TopicPartition> assignment) {}
 
+    /// In a share group `committed` is the start offset, the lag is [SharedPartition#lag], and
+    /// nobody owns a partition.
+    ///
     /// @param committed the next offset the group will read, [#UNKNOWN] before its first commit
     /// @param lag high watermark less committed, never below zero; [#UNKNOWN] without a commit
     /// @param memberId who owns it, empty for nobody
@@ -854,6 +864,10 @@ public record Snapshot(
         return partition(id.topic(), id.partition());
     }
 
+    public Rights rights() {
+        return diagnostics.rights();
+    }
+
     public @Nullable NodeView node(int id) {
         return first(nodes, node -> node.id() == id);
     }
@@ -897,10 +911,11 @@ public record Snapshot(
                         .filter(member -> member.clientId().equals(client.name()))
                         .map(MemberView::memberId)
                         .toList();
-        return group.past().open().stream()
-                .anyMatch(hold ->
-                        hold.ownership() == GroupHistory.Ownership.PAUSED
-                                && its.contains(hold.memberId()));
+        return group.shares().paused().contains(client.name())
+                || group.past().open().stream()
+                        .anyMatch(hold ->
+                                hold.ownership() == GroupHistory.Ownership.PAUSED
+                                        && its.contains(hold.memberId()));
     }
 
     public @Nullable GroupView group(String name) {

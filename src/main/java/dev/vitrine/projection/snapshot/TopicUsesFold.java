@@ -18,6 +18,7 @@ public final class TopicUsesFold implements Copyable {
             Set.of(
                     RequestApi.JOIN_GROUP,
                     RequestApi.CONSUMER_GROUP_HEARTBEAT,
+                    RequestApi.SHARE_GROUP_HEARTBEAT,
                     RequestApi.OFFSET_COMMIT,
                     RequestApi.ADD_OFFSETS_TO_TXN,
                     RequestApi.TXN_OFFSET_COMMIT);
@@ -52,7 +53,7 @@ public final class TopicUsesFold implements Copyable {
     public void requested(Event.RequestReceived event, List<TopicPartition> about) {
         RequestApi api = RequestApi.of(event.api());
         boolean namesGroup = OF_GROUP.contains(api) && !event.group().isEmpty();
-        if (api != RequestApi.PRODUCE && api != RequestApi.FETCH && !namesGroup) {
+        if (api != RequestApi.PRODUCE && !api.fetches() && !namesGroup) {
             return;
         }
         String name = event.clientId();

@@ -240,6 +240,8 @@ public final class ActionExecutor {
                             var value,
                             var time) ->
                     workload.send(producer, records, partition, key, value, time);
+            case Action.Acknowledge(String consumer, var type) ->
+                    workload.acknowledge(consumer, type);
             case Action.DeleteKey(String producer, String key) -> workload.delete(producer, key);
             case Action.Transact(String producer, var call) -> workload.call(producer, call);
             case Action.OfProgram ofProgram -> program.accept(ofProgram);
@@ -290,6 +292,10 @@ public final class ActionExecutor {
             case Action.CreateTopic(TopicPlan topic) -> create(topic);
             case Action.CreatePartitions(String topic, int partitions, var replicas) ->
                     administrator.createPartitions(topic, partitions, replicas);
+            case Action.SetUser(String user, boolean exists) when exists ->
+                    workload.users().create(user, cluster.loginBootstrap());
+            case Action.SetUser(String user, boolean _) -> workload.users().delete(user);
+            case Action.SetAcl(var acl, boolean exists) -> administrator.setAcl(acl, exists);
             case Action.DeleteTopic(String topic) -> administrator.deleteTopic(topic);
             case Action.Reassign(var id, var replicas) ->
                     administrator.reassign(id.topic(), id.partition(), replicas);

@@ -2,6 +2,7 @@ package dev.vitrine.ui.console;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.AclRule;
 import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
@@ -17,6 +18,7 @@ import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
+import dev.vitrine.workload.Login;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
@@ -103,6 +105,15 @@ final class ActionCommands {
                     serve(say("A program closes its producer, and creates a new one."), action);
             case Action.Configure change -> configure(change);
             case Action.SendRecord send -> send(send);
+            case Action.Acknowledge _ -> serve(say("A program calls %s.", "acknowledge()"), action);
+            case Action.SetUser _ -> serve(say("An operator runs %s.", "kafka-configs"), action);
+            case Action.SetAcl(AclRule acl, boolean exists) -> acl(acl, exists);
+            case Action.StartProducer(ProducerPlan plan) when !plan.login().equals(Login.NONE) ->
+                    serve(say("A program logs in with its password."), action);
+            case Action.StartConsumer(ConsumerPlan plan) when !plan.login().equals(Login.NONE) ->
+                    serve(say("A program logs in with its password."), action);
+            case Action.StartConsumer(ConsumerPlan plan) when plan.isShared() ->
+                    serve(say("A program calls %s.", "KafkaShareConsumer.subscribe()"), action);
             case Action.StartProducer(ProducerPlan plan) -> produce(plan);
             case Action.StartConsumer(ConsumerPlan plan) when plan.isStreams() ->
                     serve(say("A program calls %s.", "KafkaStreams.start()"), action);
@@ -255,6 +266,26 @@ final class ActionCommands {
         return String.format(
                 "{\"version\":1,\"partitions\":[{\"topic\":\"%s\",\"partition\":%s,\"replicas\":[%s]}]}",
                 id.topic(), id.partition(), join(",", replicas));
+    }
+
+    private Shown acl(AclRule acl, boolean exists) {
+        Options options =
+                exists ? new Options().add("--add") : new Options().add("--remove").add("--force");
+        options.add(acl.allows() ? "--allow-principal" : "--deny-principal", acl.principal())
+                .add("--operation", AclRule.wordOf(acl.operation()));
+        switch (acl.resourceType()) {
+            case AclRule.TOPIC -> options.add("--topic", acl.resourceName());
+            case AclRule.GROUP -> options.add("--group", acl.resourceName());
+            case AclRule.TRANSACTIONAL_ID -> options.add("--transactional-id", acl.resourceName());
+            default -> options.add("--cluster");
+        }
+        if (acl.isPrefix()) {
+            options.add("--resource-pattern-type", "prefixed");
+        }
+        return kafka(
+                say(exists ? "Add the ACL: %s" : "Remove the ACL: %s", say(acl.message())),
+                Tool.ACLS,
+                options.words);
     }
 
     private Shown reset(NewOffsets offsets) {

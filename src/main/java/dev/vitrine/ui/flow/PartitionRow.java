@@ -257,6 +257,14 @@ final class PartitionRow {
                 lag.committed() < 0
                         ? say("nothing committed")
                         : say("committed %s, lag %s", grouped(lag.committed()), grouped(lag.lag()));
+        if (reader.group.isShared()) {
+            text =
+                    lag.committed() < 0
+                            ? say("nothing fetched yet")
+                            : say(
+                                    "start offset %s, lag %s",
+                                    grouped(lag.committed()), grouped(lag.lag()));
+        }
         String name =
                 sheet.lines(reader.program.title(), TextStyle.NAME, track.box().width() / 3, 1)
                         .getFirst();

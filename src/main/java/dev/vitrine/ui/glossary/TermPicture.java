@@ -202,6 +202,16 @@ record TermPicture(
                     of("static-member", GROUP_FRAME)
                             .at(Sign.NAME_TAG)
                             .with(PARTITION, CONSUMER_GROUP, STATIC_MEMBER);
+            case SHARE_GROUP -> of("share-group").at(GROUP).with(PARTITION, CONSUMER_GROUP);
+            case RECORD_LOCK ->
+                    of("share-group", FIRST).large().at(Sign.LOCKED, GROUP).with(OFFSET);
+            case DELIVERY_COUNT ->
+                    of("share-group", FIRST)
+                            .large()
+                            .atRecords(Sign.DELIVERIES, 1, 2)
+                            .with(OFFSET, Term.DELIVERY_COUNT);
+            case AUTHENTICATION -> of("rights", SHOP_CARD).at(Sign.USER, SHOP);
+            case ACL -> of("rights", FIRST).at(Sign.ACL, ORDERS).with(Term.ACL);
             case REPLICA -> of("racks", FIRST, SECOND).at(ORDERS_0, broker(2)).with(REPLICA);
             case REPLICATION_FACTOR -> of("racks", FIRST, THIRD).at(ORDERS_0).with(REPLICA);
             case LEADER ->

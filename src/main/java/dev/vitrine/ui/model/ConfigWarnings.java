@@ -181,7 +181,7 @@ public record ConfigWarnings(Snapshot snapshot, Map<String, String> brokerSettin
         }
         long idle =
                 group.members().stream().filter(member -> member.assignment().isEmpty()).count();
-        if (idle > 0 && group.state() == GroupState.STABLE) {
+        if (idle > 0 && !group.isShared() && group.state() == GroupState.STABLE) {
             findings.add(
                     new Finding(
                             say("%s {idle member|idle members}", NumberFormats.grouped(idle)),

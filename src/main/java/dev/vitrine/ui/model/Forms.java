@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ProducerPlan;
+import dev.vitrine.workload.ShownConsumer;
 
 import java.util.List;
 import java.util.Map;
@@ -204,6 +205,7 @@ public final class Forms {
                             recordBytes,
                             base.filling(),
                             recordsPerSecond,
+                            base.login(),
                             base.settings());
             for (FormSetting each : FormSetting.OF_PRODUCER) {
                 plan = plan.with(each.name(), settings.getOrDefault(each.name(), ""));
@@ -224,7 +226,8 @@ public final class Forms {
     /// The value for a setting that Kafka or the lesson chooses.
     public static final String DEFAULT = "default";
 
-    public static final List<String> PROTOCOLS = List.of("classic", "consumer");
+    public static final List<String> PROTOCOLS =
+            List.of("classic", "consumer", ShownConsumer.SHARE);
 
     /// The assignors' short names.
     public static final List<String> ASSIGNORS = Assignors.ALL;
@@ -278,7 +281,7 @@ public final class Forms {
                     plan.name(),
                     plan.group(),
                     String.join(", ", plan.topics()),
-                    settings.getOrDefault(PROTOCOL, PROTOCOLS.getFirst()),
+                    plan.protocol(),
                     Assignors.of(plan),
                     settings.getOrDefault(ISOLATION, ISOLATIONS.getFirst()),
                     plan.commit().text(),
@@ -302,6 +305,16 @@ public final class Forms {
 
         /// The error for a running consumer, if any.
         public Optional<String> rejection() {
+            if (isShared()
+                    && (group.isEmpty()
+                            || !assignor.equals(DEFAULT)
+                            || !isolation.equals(ISOLATIONS.getFirst())
+                            || commitOf(commit) != ConsumerPlan.Commit.AUTO)) {
+                return Optional.of(
+                        say(
+                                "A share consumer needs a group. It cannot choose an assignor, an"
+                                        + " isolation level or when to commit."));
+            }
             Optional<String> ofAssignor = Assignors.rejection(assignor, isClassic());
             if (ofAssignor.isPresent()) {
                 return ofAssignor;
@@ -318,13 +331,21 @@ public final class Forms {
         /// Changes a plan to these values.
         public ConsumerPlan plan(ConsumerPlan base) {
             ConsumerPlan plan =
-                    base.with(commitOf(commit), processingMs)
-                            .with(PROTOCOL, protocol)
-                            .with(ISOLATION, isolation);
+                    base.with(ConsumerPlan.Share.NO)
+                            .with(commitOf(commit), processingMs)
+                            .with(PROTOCOL, isShared() ? "" : protocol)
+                            .with(ISOLATION, isShared() ? "" : isolation);
+            if (isShared()) {
+                plan = plan.with(ConsumerPlan.Share.AUTOMATIC);
+            }
             for (FormSetting each : FormSetting.OF_CONSUMER) {
                 plan = plan.with(each.name(), settings.getOrDefault(each.name(), ""));
             }
             return Assignors.put(plan, assignor, isClassic());
+        }
+
+        private boolean isShared() {
+            return protocol.equals(ShownConsumer.SHARE);
         }
 
         private boolean isClassic() {

@@ -65,9 +65,11 @@ record Inspector(
                     case Subject.OfCluster() -> null;
                     case null -> null;
                 };
+        RightsInspector rights = new RightsInspector(snapshot);
         return found == null
-                ? cluster()
-                : found.with(new ConfigWarnings(snapshot, brokerSettings).of(subject));
+                ? rights.addTo(cluster(), null)
+                : rights.addTo(found, subject)
+                        .with(new ConfigWarnings(snapshot, brokerSettings).of(subject));
     }
 
     /// A request has its own view. The inspector shows its partition, or else its sender.
@@ -127,6 +129,9 @@ record Inspector(
         if (group == null) {
             return null;
         }
+        if (group.isShared()) {
+            return new ShareInspector(group).inspection();
+        }
         List<Detail> details = new ArrayList<>();
         details.add(Detail.of(say("State"), group.state().toString()));
         details.add(
@@ -149,15 +154,7 @@ record Inspector(
                 group.members().stream()
                         .map(member -> List.of(nameOf(member), owned(member.assignment())))
                         .toList();
-        List<List<String>> lags =
-                group.lags().stream()
-                        .map(lag ->
-                                List.of(
-                                        lag.id().toString(),
-                                        LagText.number(lag.committed()),
-                                        NumberFormats.grouped(lag.highWatermark()),
-                                        LagText.number(lag.lag())))
-                        .toList();
+        List<List<String>> lags = lagRows(group);
         return new Inspection(
                 say("consumer group"),
                 name,
@@ -175,12 +172,23 @@ record Inspector(
                                 lags)));
     }
 
+    static List<List<String>> lagRows(GroupView group) {
+        return group.lags().stream()
+                .map(lag ->
+                        List.of(
+                                lag.id().toString(),
+                                LagText.number(lag.committed()),
+                                NumberFormats.grouped(lag.highWatermark()),
+                                LagText.number(lag.lag())))
+                .toList();
+    }
+
     /// The client id. The member id is only in the stage's tooltip.
-    private static String nameOf(MemberView member) {
+    static String nameOf(MemberView member) {
         return member.clientId().isEmpty() ? member.memberId() : member.clientId();
     }
 
-    private static String owned(List<TopicPartition> assignment) {
+    static String owned(List<TopicPartition> assignment) {
         return assignment.isEmpty()
                 ? say("nothing")
                 : assignment.stream().map(String::valueOf).collect(Collectors.joining(", "));

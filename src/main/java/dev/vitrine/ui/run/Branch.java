@@ -45,6 +45,8 @@ public final class Branch {
                             topology.controllers(),
                             topology.racks(),
                             topology.settings(),
+                            topology.users(),
+                            List.of(),
                             List.of(),
                             new Lesson.Clients(List.of(), List.of()));
             return new Script(empty, null, timings, actionLog, sides);

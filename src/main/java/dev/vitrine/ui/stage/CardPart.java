@@ -184,7 +184,10 @@ interface CardPart {
             x = drawing.label(x, y, lag, TextStyle.STRONG, Ink.TEXT, ground) + GAP;
             double room = area.right() - x;
             if (!group.isLagKnown()) {
-                String why = LagText.missing(group.lags());
+                String why =
+                        group.isShared()
+                                ? say("nothing fetched yet")
+                                : LagText.missing(group.lags());
                 if (drawing.width(why, TextStyle.SMALL) <= room) {
                     drawing.label(x, y, why, TextStyle.SMALL, Ink.MUTED, ground);
                 }
@@ -295,7 +298,9 @@ interface CardPart {
 
         private String tip(TopicPartition id) {
             StageOptions options = content.options();
-            if (options.explains(Term.LAG) && options.explains(Term.HIGH_WATERMARK)) {
+            if (!group.isShared()
+                    && options.explains(Term.LAG)
+                    && options.explains(Term.HIGH_WATERMARK)) {
                 for (Lag lag : group.lags()) {
                     if (lag.id().equals(id)) {
                         return Tooltips.of(lag);

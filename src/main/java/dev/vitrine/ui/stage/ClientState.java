@@ -75,7 +75,10 @@ enum ClientState {
         }
         GroupView group = client.group();
         // The cards of free play are small, and its rebalances are over before they are read.
-        if (group == null || client.member() == null || content.options().showsInternals()) {
+        if (group == null
+                || client.member() == null
+                || group.isShared()
+                || content.options().showsInternals()) {
             return null;
         }
         if (membership.owned().isEmpty()) {

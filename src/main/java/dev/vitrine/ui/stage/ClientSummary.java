@@ -51,6 +51,7 @@ record ClientSummary(
             OutsideClientText text = new OutsideClientText(view, seen);
             parts.addAll(new OutsideSummary(drawing, content, client, text, width).parts(detail));
         }
+        parts.addAll(new RightsWords(drawing, content).onCard(client, detail, width));
         Subject subject = new Subject.OfClient(client.name());
         if (!options.showsInternals()
                 && (detail.compareTo(ClientDetail.SHORT) <= 0
@@ -63,6 +64,14 @@ record ClientSummary(
             ConsumerSummary consumer = new ConsumerSummary(content, client, state);
             asides = consumer.asides(detail);
             parts.addAll(consumer.parts(drawing, detail, width));
+            if (client.isShared() && client.member() != null && options.showsInternals()) {
+                List<String> held = new HeldRecords(content, contents, client).texts();
+                if (detail == ClientDetail.ROW) {
+                    asides = held;
+                } else {
+                    parts.add(CardPart.Line.firstThatFits(drawing, held, Ink.TEXT, width));
+                }
+            }
             parts.addAll(new CommitRule(drawing, options, client, width).parts());
             new Countdowns(content)
                     .of(client)
@@ -178,6 +187,7 @@ record ClientSummary(
         }
         QuotaNotes.badge(content.snapshot(), client).ifPresent(badges::add);
         boolean hasPill = !badges.isEmpty();
+        new HeldRecords(content, contents, client).pill().ifPresent(badges::add);
         if (!content.options().showsInternals()) {
             return badges;
         }

@@ -146,7 +146,8 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         if (state == ClientState.AWAY) {
             parts.addAll(warning(drawing, say("its place is kept"), width));
         }
-        if (hasNames) {
+        // In lessons a chip means that the member owns the partition.
+        if (hasNames && !(group.isShared() && options.isLesson())) {
             parts.addAll(CardPart.Partitions.wrapped(drawing, content, group, shown, width));
         }
         return parts;
@@ -199,7 +200,8 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
     /// Where members share partitions, the marks in the logs show who has read what.
     boolean isOneOfMany() {
         GroupView group = consumer.group();
-        return group != null && group.members().size() > 1 && group.lags().size() > 1;
+        return group != null
+                && (group.isShared() || (group.members().size() > 1 && group.lags().size() > 1));
     }
 
     private CardPart line(ReceivedRecord record) {
@@ -243,6 +245,11 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         Consumed consumed = consumed();
         long read = consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
         String number = grouped(read);
+        if (consumer.isShared()) {
+            return read == 0 && content.options().isLesson()
+                    ? List.of()
+                    : List.of(say("has done %s", number));
+        }
         GroupView group = consumer.group();
         if (group == null || group.members().size() <= 1) {
             long stored = stored();

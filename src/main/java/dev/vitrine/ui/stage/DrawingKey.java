@@ -63,6 +63,7 @@ record DrawingKey(
                         now.transactions(),
                         now.traffic(),
                         now.diagnostics().obstacles(),
+                        now.rights(),
                         now.diagnostics().topicCreation(),
                         now.sampled()),
                 now.messages());

@@ -75,7 +75,8 @@ record Exchange(ClientView producer, Kind kind, Attempt attempt, int held, int p
         List<Exchange> all = new ArrayList<>();
         if (!content.options().showsInternals()) {
             for (ClientView client : content.left()) {
-                if (client.produces()) {
+                if (client.produces()
+                        && !RefusedLines.replaces(content, client.name(), client.topic())) {
                     all.addAll(of(content, client));
                 }
             }

@@ -79,13 +79,11 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
                 lines.add(CardPart.Line.of(explained(), TextStyle.BODY, Ink.MUTED));
             }
             if (group != null && isWanted(Sign.PROTOCOL)) {
-                boolean isClassic = group.protocol() == GroupProtocol.CLASSIC;
-                lines.add(
-                        pill(
-                                Sign.PROTOCOL,
-                                isClassic ? say("classic protocol") : say("consumer protocol")));
+
+                lines.add(pill(Sign.PROTOCOL, say(group.protocol().message())));
             }
             lines.addAll(nobodyReads(drawing, width));
+            lines.addAll(new RightsWords(drawing, content).ofGroup(name, width));
             return lines;
         }
         List<CardPart> lines = new ArrayList<>();
@@ -132,7 +130,15 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
     }
 
     String title() {
-        return say("group %s", name);
+        return say(
+                group != null && group.isShared()
+                        ? "share group %s"
+                        : isBesideShareGroup() ? "consumer group %s" : "group %s",
+                name);
+    }
+
+    private boolean isBesideShareGroup() {
+        return options().isLesson() && content.groups().stream().anyMatch(GroupView::isShared);
     }
 
     String tip() {
@@ -144,7 +150,7 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
     /// Its generation and its lag, as far as they are explained.
     private String explained() {
         List<String> words = new ArrayList<>();
-        if (group != null && options().explains(Term.GENERATION)) {
+        if (group != null && !group.isShared() && options().explains(Term.GENERATION)) {
             words.add(say("generation %s", grouped(group.generation())));
         }
         if (group != null && options().explains(Term.LAG) && group.isLagKnown()) {
@@ -158,8 +164,10 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
         if (group.protocol() != GroupProtocol.CLASSIC) {
             String epoch = say("epoch %s", group.generation());
             return List.of(
-                    say("consumer protocol") + " · " + epoch,
-                    say("consumer") + " · " + epoch,
+                    say(group.protocol().message()) + " · " + epoch,
+                    (group.isShared() ? group.protocol().toString() : say("consumer"))
+                            + " · "
+                            + epoch,
                     epoch);
         }
         String generation = say("gen %s", group.generation());

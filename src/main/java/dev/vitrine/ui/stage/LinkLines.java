@@ -56,6 +56,9 @@ final class LinkLines {
     private static final Set<RequestApi> READERS_APIS =
             Set.of(
                     RequestApi.FETCH,
+                    RequestApi.SHARE_FETCH,
+                    RequestApi.SHARE_ACKNOWLEDGE,
+                    RequestApi.SHARE_GROUP_HEARTBEAT,
                     RequestApi.LIST_OFFSETS,
                     RequestApi.OFFSET_FOR_LEADER_EPOCH,
                     RequestApi.OFFSET_FETCH,
@@ -139,7 +142,11 @@ final class LinkLines {
             NodeView node = content.snapshot().node(use.node());
             Box box = use.writes() ? places.left(use.client()) : places.reader(use.client());
             boolean hasLane = use.writes() && hasLane(use.client(), use.node());
-            if (card == null || node == null || box == null || hasLane) {
+            if (card == null
+                    || node == null
+                    || box == null
+                    || hasLane
+                    || RefusedLines.replaces(content, use.client(), use.id().topic())) {
                 continue;
             }
             double y = StageGeometry.clamp(meanY(uses, use), box.y() + 12, box.bottom() - 12);
@@ -334,6 +341,11 @@ final class LinkLines {
     /// that a new one does not move the others.
     private void requestWires(
             String client, Link link, boolean writes, List<TopicPartition> ids, Box box, Box card) {
+        if (content.snapshot().rights().denials().containsKey(client)
+                && ids.stream()
+                        .allMatch(id -> RefusedLines.replaces(content, client, id.topic()))) {
+            return;
+        }
         double width = width(link.requestsPerSecond(), WIDTH_MAX);
         if (ids.isEmpty() || ids.size() > PARTITIONS_MAX) {
             boolean isBusy = !ids.isEmpty() || link.requestsPerSecond() > 0;

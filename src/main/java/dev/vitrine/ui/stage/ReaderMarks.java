@@ -30,9 +30,7 @@ import dev.vitrine.workload.GroupPosition.Read;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /// Finds the groups that read a partition, and puts their signs around the leader's cells. The
 /// signs that matter most take their places first.
@@ -98,22 +96,6 @@ final class ReaderMarks {
     /// Whether an open transaction stops the consumers with `read_committed`.
     static boolean isHeldBack(@Nullable ReplicaView log) {
         return log != null && log.lastStableOffset() < log.highWatermark();
-    }
-
-    /// The groups that read a partition. If only some have room, those with members come first.
-    private List<Reader> of(TopicPartition id) {
-        List<Reader> readers = new ArrayList<>();
-        Set<String> names = content.readingGroups().of(id);
-        List<GroupView> groups = new ArrayList<>(content.groups());
-        if (names.size() > ReaderRoom.GROUPS_MAX) {
-            groups.sort(Comparator.comparing(group -> group.members().isEmpty()));
-        }
-        for (GroupView group : groups) {
-            if (names.contains(group.name())) {
-                readers.add(reader(group, id, ClientColours.of(group)));
-            }
-        }
-        return readers;
     }
 
     private Reader reader(GroupView group, TopicPartition id, ClientColours.Colour colour) {
@@ -237,18 +219,32 @@ final class ReaderMarks {
                 log.row().cells(log.track().window()).stream()
                         .filter(cell -> cell.ghost() == null)
                         .toList();
+        TopicPartition id = log.row().log().id();
+        List<GroupView> shown = content.readingGroups().shown(id);
         List<Readings> groups =
-                of(log.row().log().id()).stream()
-                        .limit(ReaderRoom.GROUPS_MAX)
-                        .map(reader -> new Readings(reader, cells))
+                shown.stream()
+                        .filter(group -> !group.isShared())
+                        .map(group ->
+                                new Readings(reader(group, id, ClientColours.of(group)), cells))
                         .toList();
-        if (isHeldBack(log.row().log()) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
-            lastStableOffset(lines, lines.below(Math.max(1, groups.size())));
+        int used = groups.size();
+        if (used > 0 && used < shown.size()) {
+            lines.putSpareAfter(used);
         }
+        for (GroupView group : shown) {
+            if (group.isShared()) {
+                new ShareMarks(lines, content, group).draw(used, cells);
+                used += content.readerRoom().linesOf(group);
+            }
+        }
+        if (isHeldBack(log.row().log()) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
+            lastStableOffset(lines, lines.below(Math.max(1, used)));
+        }
+        new RightsWords(lines.drawing(), content).ofTopic(lines, lines.last());
         new RecordTimes(lines, content).draw(cells);
         RecordWords words = new RecordWords(lines);
         Box above = lines.above();
-        Box ofLog = above == null || groups.isEmpty() ? lines.below(0) : above;
+        Box ofLog = above == null || shown.isEmpty() ? lines.below(0) : above;
         words.ofLog(ofLog, cells, content.options(), contents);
         KeyWords keys = new KeyWords(lines, content, contents);
         BadRecordWords bad = new BadRecordWords(lines, content, contents);
@@ -274,10 +270,10 @@ final class ReaderMarks {
             bad.draw(lines.below(i), groups.get(i));
             new MissedRecords(lines, content, contents).draw(lines.below(i), groups.get(i));
             words.ofGroup(lines.below(i), groups.get(i));
-            draw(lines, lines.below(i), groups.get(i), groups.size() > 1);
+            draw(lines, lines.below(i), groups.get(i), shown.size() > 1);
         }
         withoutPlace.forEach(ContinuedMark::above);
-        Box free = groups.isEmpty() ? lines.below(0) : lines.spare();
+        Box free = shown.isEmpty() ? lines.below(0) : lines.spare();
         if (free != null) {
             new SizeRuler(lines, content).draw(free);
             new LatestWords(lines).draw(free, cells, content.options());

@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.log.MarkNames;
 
@@ -57,15 +58,27 @@ enum ReaderRoom {
         return lines(content) * line + spare(content);
     }
 
-    /// One line for each group, and one for the last stable offset. There is always one, for the
+    /// The lines of the groups, and one for the last stable offset. There is always one, for the
     /// words at aborted records and duplicates.
-    static int lines(StageContent content) {
+    int lines(StageContent content) {
         int lines = 1;
         for (PartitionView partition : content.partitions()) {
             int held = ReaderMarks.isHeldBack(partition.log(partition.leader())) ? 1 : 0;
-            lines = Math.max(lines, held + Math.max(1, groups(content, partition.id())));
+            lines =
+                    Math.max(
+                            lines,
+                            held
+                                    + Math.max(
+                                            1,
+                                            content.readingGroups().shown(partition.id()).stream()
+                                                    .mapToInt(this::linesOf)
+                                                    .sum()));
         }
-        return lines;
+        return lines + (RightsWords.needsLine(content) ? 1 : 0);
+    }
+
+    int linesOf(GroupView group) {
+        return group.isShared() && this == ROOMY ? ShareMarks.LINES : 1;
     }
 
     private static boolean isRead(StageContent content) {

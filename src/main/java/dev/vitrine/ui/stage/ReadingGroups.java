@@ -70,6 +70,17 @@ final class ReadingGroups {
         return groups;
     }
 
+    /// The groups that get signs at a partition. If only some have room, those with members come
+    /// first.
+    List<GroupView> shown(TopicPartition id) {
+        Set<String> names = of(id);
+        List<GroupView> groups =
+                snapshot.groups().stream().filter(group -> names.contains(group.name())).toList();
+        return groups.size() > ReaderRoom.GROUPS_MAX
+                ? GroupView.runningFirst(groups).subList(0, ReaderRoom.GROUPS_MAX)
+                : groups;
+    }
+
     private boolean isNamed(String group) {
         List<Subject> names = new ArrayList<>(List.of(new Subject.OfGroup(group)));
         clients(group).forEach(client -> names.add(new Subject.OfClient(client.name())));

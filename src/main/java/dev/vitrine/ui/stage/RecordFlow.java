@@ -2,6 +2,8 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.RequestApi;
+import dev.vitrine.projection.snapshot.ShareSpan;
+import dev.vitrine.projection.snapshot.SharedPartition;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.Consumed;
@@ -13,6 +15,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.ShownConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +108,10 @@ public final class RecordFlow {
     private final Map<String, Track> acknowledged = new LinkedHashMap<>();
     private final Map<String, Track> consumed = new LinkedHashMap<>();
     private final Map<String, Map<TopicPartition, Track>> committed = new LinkedHashMap<>();
+
+    /// Counts the deliveries of each share group, so that the picture moves until they arrive.
+    private final Map<String, Track> delivered = new LinkedHashMap<>();
+
     private final List<Way> ways = new ArrayList<>();
     private @Nullable Snapshot seen;
     private Snapshot shown = Snapshot.EMPTY;
@@ -150,6 +157,7 @@ public final class RecordFlow {
         acknowledged.clear();
         consumed.clear();
         committed.clear();
+        delivered.clear();
         ways.clear();
         seen = null;
         follows = false;
@@ -185,7 +193,8 @@ public final class RecordFlow {
     /// When everything that has happened so far will be shown.
     public long settledAtMs() {
         long last = right == null ? Long.MIN_VALUE : right.settledAtMs();
-        for (Map<?, Track> tracks : List.of(ends, highWatermarks, acknowledged, consumed)) {
+        for (Map<?, Track> tracks :
+                List.of(ends, highWatermarks, acknowledged, consumed, delivered)) {
             for (Track track : tracks.values()) {
                 last = Math.max(last, track.lastAtMs());
             }
@@ -232,11 +241,15 @@ public final class RecordFlow {
             if (client.produced() != null) {
                 takeAnswers(now, client, client.produced(), atMs);
             }
-            if (client.consumed() != null) {
+            if (client.consumed() != null && !new ShownConsumer(client.settings()).isShared()) {
                 takeReads(now, client, client.consumed(), atMs);
             }
         }
         for (GroupView group : now.groups()) {
+            if (group.isShared()) {
+                takeLocks(now, group, atMs);
+                continue;
+            }
             Map<TopicPartition, Track> its =
                     committed.computeIfAbsent(group.name(), _ -> new LinkedHashMap<>());
             long readAtMs = atMs;
@@ -419,6 +432,40 @@ public final class RecordFlow {
     private static List<PartitionView> partitionsOf(Snapshot now, String topic) {
         TopicView view = now.topic(topic);
         return view == null ? List.of() : view.partitions();
+    }
+
+    /// In a share group records travel when they are locked, not when they are done.
+    private void takeLocks(Snapshot now, GroupView group, long atMs) {
+        if (seen == null) {
+            return;
+        }
+        GroupView before = seen.group(group.name());
+        Track track = delivered.computeIfAbsent(group.name(), _ -> new Track());
+        for (SharedPartition shared : group.shares().partitions()) {
+            TopicPartition id = shared.id();
+            PartitionView partition = now.partition(id.topic(), id.partition());
+            ReplicaView log = partition == null ? null : partition.log(partition.leader());
+            for (ShareSpan span : shared.locked()) {
+                ShareSpan was = before == null ? null : before.shares().of(id).at(span.from());
+                if (log != null && (was == null || was.deliveries() < span.deliveries())) {
+                    long leavesMs = Math.max(atMs, track(highWatermarks, id, log).lastAtMs());
+                    long arrivesMs = leavesMs + travelMs(id, span.from(), span.to());
+                    track.set(
+                            track.last() + 1,
+                            add(
+                                    new Way(
+                                            Kind.READ,
+                                            id,
+                                            span.from(),
+                                            span.to(),
+                                            span.client(),
+                                            log.node(),
+                                            -1,
+                                            leavesMs,
+                                            arrivesMs)));
+                }
+            }
+        }
     }
 
     private void takeReads(Snapshot now, ClientView client, Consumed totals, long atMs) {

@@ -58,8 +58,7 @@ record RequestBarriers(
 
     private void held(Ends ends, RequestApi api) {
         boolean atLeft = lines.isAtLeft(ends.client, api.name());
-        List<Shape.Wire> wires =
-                api == RequestApi.FETCH ? lines.ofReader(ends.client, ends.node) : List.of();
+        List<Shape.Wire> wires = api.fetches() ? lines.ofReader(ends.client, ends.node) : List.of();
         if (wires.isEmpty()) {
             Shape.Wire own = lines.toHeader(ends.client, ends.node, atLeft);
             if (own == null) {

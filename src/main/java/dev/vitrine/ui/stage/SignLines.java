@@ -31,6 +31,10 @@ final class SignLines {
     private final double above;
     private final double spare;
     private final int count;
+
+    /// The number of lines above the spare one.
+    private int beforeSpare;
+
     private final List<Box> taken = new ArrayList<>();
     private final List<Box> wanted = new ArrayList<>();
 
@@ -41,7 +45,8 @@ final class SignLines {
         this.line = room.line();
         this.above = room.above(content);
         this.spare = room.spare(content);
-        this.count = ReaderRoom.lines(content);
+        this.count = room.lines(content);
+        this.beforeSpare = count;
     }
 
     LogDrawing log() {
@@ -64,7 +69,22 @@ final class SignLines {
     /// The n-th line below the cells, from 0.
     Box below(int n) {
         double height = Math.min(SIGN, line);
-        return across(top + (n + 1) * line - height, height);
+        return across(
+                top
+                        + (n + 1) * line
+                        - height
+                        + (n < beforeSpare || beforeSpare == count ? 0 : spare),
+                height);
+    }
+
+    /// The lowest line.
+    Box last() {
+        return spare == 0 ? below(count - 1) : across(top + count * line + spare - SIGN, SIGN);
+    }
+
+    /// Keeps the spare line with the first groups. Call it before any sign is placed.
+    void putSpareAfter(int lines) {
+        beforeSpare = lines;
     }
 
     boolean hasOneLine() {
@@ -78,7 +98,7 @@ final class SignLines {
 
     /// The line below those of the groups; null if there is none.
     @Nullable Box spare() {
-        return spare == 0 ? null : across(top + count * line, spare - APART);
+        return spare == 0 ? null : across(top + beforeSpare * line, spare - APART);
     }
 
     private Box across(double y, double height) {

@@ -93,6 +93,11 @@ record StageClient(
         return new StageClient(view.name(), Kind.CONSUMER, view, group, null);
     }
 
+    /// Whether its group is a share group.
+    boolean isShared() {
+        return group != null && group.isShared();
+    }
+
     /// Whether it runs.
     boolean isHere() {
         return view == null || view.isHere();

@@ -80,6 +80,7 @@ record StageDrawing(
                         .draw(geometry);
         LinkLines lines = new LinkLines(below, content, geometry, brokers, places, highlight);
         lines.draw();
+        new RefusedLines(above, content, geometry, brokers, places).draw();
         AddressWords.wires(below, content, lines);
         Legend legend = new Legend(above, input.palette(), geometry.legend());
         if (content.options().isLesson()) {

@@ -70,8 +70,22 @@ record StageGeometry(
     /// brokers.
     ///
     /// @param hasBatches whether the producers need room for their batches
-    record Sides(boolean hasLeft, boolean hasRight, boolean hasBatches) {
+    /// @param gapLeftMin the least room at the left of the brokers, like `gapRightMin` at the right
+    record Sides(
+            boolean hasLeft,
+            boolean hasRight,
+            boolean hasBatches,
+            double gapLeftMin,
+            double gapRightMin) {
         static final Sides BOTH = new Sides(true, true, false);
+
+        Sides(boolean hasLeft, boolean hasRight, boolean hasBatches) {
+            this(hasLeft, hasRight, hasBatches, 0, 0);
+        }
+
+        Sides withGaps(double left, double right) {
+            return new Sides(hasLeft, hasRight, hasBatches, left, right);
+        }
     }
 
     /// How much there is to place.
@@ -174,6 +188,20 @@ record StageGeometry(
             gapLeft = Math.min(gapLeft, Math.max(gapMin, NARROW_GAP));
             gapRight = Math.min(gapRight, NARROW_GAP);
         }
+        double spare =
+                Math.max(
+                        0,
+                        Math.floor(
+                                width
+                                        - 2 * margin
+                                        - left
+                                        - right
+                                        - gapLeft
+                                        - gapRight
+                                        - RowCardLayout.CARD_WIDTH_MIN));
+        double moreLeft = clamp(load.sides().gapLeftMin() - gapLeft, 0, spare);
+        gapLeft += moreLeft;
+        gapRight += clamp(load.sides().gapRightMin() - gapRight, 0, spare - moreLeft);
         if (load.sides().hasBatches()) {
             left = Math.max(left, Math.rint(Math.min(BATCHES, width * BATCHES_SHARE)));
         }

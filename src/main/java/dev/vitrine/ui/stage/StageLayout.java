@@ -420,7 +420,10 @@ public final class StageLayout implements DrawingSource {
                 RecordMeasures.around(content),
                 RecordMeasures.caption(content),
                 content.isExplored(),
-                grows ? sides(content) : StageGeometry.Sides.BOTH,
+                (grows ? sides(content) : StageGeometry.Sides.BOTH)
+                        .withGaps(
+                                RefusedLines.needsRoom(content, true) ? RefusedLines.GAP : 0,
+                                RefusedLines.needsRoom(content, false) ? RefusedLines.GAP : 0),
                 grows || content.isExplored(),
                 content.controllers().size());
     }

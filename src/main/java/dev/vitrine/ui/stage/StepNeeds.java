@@ -1,5 +1,6 @@
 package dev.vitrine.ui.stage;
 
+import dev.vitrine.event.AclRule;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.lesson.Action;
@@ -143,6 +144,9 @@ public record StepNeeds(
             case Action.ResumeClient resume -> client(resume.client());
             case Action.Send send -> client(send.producer());
             case Action.DeleteKey delete -> client(delete.producer());
+            case Action.Acknowledge done -> client(done.consumer());
+            case Action.SetAcl(var acl, var _) when acl.resourceType().equals(AclRule.TOPIC) ->
+                    topic(acl.resourceName());
             case Action.Transact call -> client(call.producer());
             case Action.Break(var template) ->
                     template.clients().stream().<Subject>map(Subject.OfClient::new).toList();

@@ -142,7 +142,9 @@ final class Tooltips {
         return say(
                         classic
                                 ? "group %s, %s, classic protocol"
-                                : "group %s, %s, consumer protocol",
+                                : group.isShared()
+                                        ? "share group %s, %s"
+                                        : "group %s, %s, consumer protocol",
                         group.name(),
                         group.state())
                 + (group.assignor().isEmpty() ? "" : ", " + say("assignor %s", group.assignor()))
@@ -157,6 +159,14 @@ final class Tooltips {
     /// @param lags of its own partitions
     static String of(GroupView group, MemberView member, List<Lag> lags) {
         List<String> owned = member.assignment().stream().map(String::valueOf).toList();
+        if (group.isShared()) {
+            return say(
+                    "%s of share group %s\nreads %s\nholds %s {record|records}",
+                    member.memberId(),
+                    group.name(),
+                    owned.isEmpty() ? say("nothing") : String.join(", ", owned),
+                    group.shares().countHeldBy(member.memberId()));
+        }
         return say(
                         "%s of group %s\nowns %s",
                         member.memberId(),

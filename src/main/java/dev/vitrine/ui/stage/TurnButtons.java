@@ -91,6 +91,7 @@ final class TurnButtons {
                     Action.Send _,
                     Action.DeleteKey _,
                     Action.OfProgram _,
+                    Action.Acknowledge _,
                     Action.Transact _ ->
                     false;
             case Action.Administrative _,
@@ -120,6 +121,10 @@ final class TurnButtons {
             case Action.Break _
                     when fault(action) instanceof Fault.Fail fail && fail.times() != 0 ->
                     say("Inject %s", fail.error());
+            case Action.SetUser(String user, boolean exists) ->
+                    say(exists ? "Create user %s" : "Delete user %s", user);
+            case Action.SetAcl(var acl, boolean exists) ->
+                    say(exists ? "Add the ACL: %s" : "Remove the ACL: %s", say(acl.message()));
             case Action.AddBroker _ -> say("Add a broker");
             case Action.Command run -> say("Run the command %s", run.command().tool().script());
             case Action.SendRecord(var record) -> say("Send a record to %s", record.topic());

@@ -53,6 +53,16 @@ record TurnControl(
             case Action.Send send -> on(index, send.producer(), words(send, snapshot), snapshot);
             case Action.DeleteKey(String producer, String key) ->
                     on(index, producer, say("Delete %s", key), snapshot);
+            case Action.Acknowledge(String consumer, var type) ->
+                    on(
+                            index,
+                            consumer,
+                            switch (type) {
+                                case ACCEPT -> say("Accept");
+                                case RELEASE -> say("Release the record");
+                                case REJECT -> say("Reject");
+                            },
+                            snapshot);
             case Action.Transact(String producer, TransactionCall call) ->
                     on(
                             index,

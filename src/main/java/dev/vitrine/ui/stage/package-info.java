@@ -40,7 +40,8 @@
 ///    `StreamsPicture` with its `StreamsTopic`s can replace the brokers, too
 /// 8. `LinkLines`: the wires, or `BundledLinks` in a large cluster; on them `RequestDots` and
 ///    `HeldFrames`, which finds its way by `LinkPaths` and `LinkPath`. In lessons `RecordDots`
-///    moves the records, and `LineSigns` shows barriers and answers
+///    moves the records, and `LineSigns` shows barriers and answers. `RefusedLines` and
+///    `RightsWords` show logins and rights, `ShareMarks` and `HeldRecords` share groups
 /// 9. `Legend`, `Tooltips`: what everything means, in words
 /// 10. `Highlight`, `Rings`, `Dimming`: what the user selected, and what a lesson points at;
 ///     `Pulsing`, `TurnButtons`: what the student is to do; `AnswerMarks` with `OffsetPlaces` and

@@ -174,6 +174,7 @@ final class StillSnapshots {
     private static List<Object> progress(Snapshot now) {
         List<Object> parts = new ArrayList<>();
         parts.add(now.controller());
+        parts.add(now.rights());
         for (NodeView node : now.nodes()) {
             parts.add(node.state());
             parts.add(node.fenced());
@@ -192,7 +193,7 @@ final class StillSnapshots {
             }
         }
         for (GroupView group : now.groups()) {
-            parts.addAll(List.of(group.state(), group.members(), group.lags()));
+            parts.addAll(List.of(group.state(), group.members(), group.lags(), group.shares()));
         }
         return parts;
     }

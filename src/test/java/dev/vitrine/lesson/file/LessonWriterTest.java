@@ -3,6 +3,7 @@ package dev.vitrine.lesson.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.SealedRecords;
+import dev.vitrine.event.AclRule;
 import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
@@ -16,6 +17,7 @@ import dev.vitrine.lesson.Lesson.TopicPlan;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.tools.ToolCommand;
+import dev.vitrine.workload.Acknowledgement;
 import dev.vitrine.workload.Administrator.Owner;
 import dev.vitrine.workload.ConsumerPlan;
 import dev.vitrine.workload.ConsumerPlan.Commit;
@@ -23,6 +25,7 @@ import dev.vitrine.workload.ConsumerPlan.Failures;
 import dev.vitrine.workload.ConsumerPlan.Output;
 import dev.vitrine.workload.HandRecord;
 import dev.vitrine.workload.LessonProducer;
+import dev.vitrine.workload.Login;
 import dev.vitrine.workload.NewOffsets;
 import dev.vitrine.workload.NewOffsets.Position;
 import dev.vitrine.workload.ProducerPlan;
@@ -104,6 +107,33 @@ final class LessonWriterTest {
                         new Action.Send("shop", 5, LessonProducer.AS_PLANNED),
                         new Action.Send("shop", 1, 0, "a", "3 salads"),
                         new Action.DeleteKey("shop", "a"),
+                        new Action.SetUser("ann", true),
+                        new Action.SetAcl(
+                                new AclRule(
+                                        "User:ann",
+                                        "*",
+                                        false,
+                                        "DESCRIBE_CONFIGS",
+                                        "TOPIC",
+                                        "or",
+                                        true),
+                                true),
+                        new Action.SetAcl(
+                                new AclRule(
+                                        "User:*",
+                                        "*",
+                                        true,
+                                        "ALL",
+                                        "CLUSTER",
+                                        "kafka-cluster",
+                                        false),
+                                false),
+                        new Action.StartConsumer(
+                                ConsumerPlan.of("baker", "bakery", "orders")
+                                        .with(ConsumerPlan.Share.MANUAL)
+                                        .with(new Login("ann", true))),
+                        new Action.Acknowledge("baker", Acknowledgement.RELEASE),
+                        new Action.SetUser("ann", false),
                         new Action.Command(ToolCommand.parse("topics --list"), List.of(), true),
                         new Action.SendRecord(
                                 new HandRecord(
@@ -192,7 +222,15 @@ final class LessonWriterTest {
                         "basics",
                         List.of(),
                         TimingPreset.CLASSROOM,
-                        Lesson.Topology.ofBrokers(3, Map.of()),
+                        new Lesson.Topology(
+                                3,
+                                0,
+                                List.of(),
+                                Map.of(),
+                                List.of("bob"),
+                                List.of(),
+                                List.of(),
+                                new Lesson.Clients(List.of(), List.of())),
                         List.of(new Chapter("By hand", List.of(), List.of(step))),
                         0,
                         null,

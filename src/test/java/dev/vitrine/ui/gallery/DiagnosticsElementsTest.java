@@ -232,6 +232,7 @@ final class DiagnosticsElementsTest {
                         List.of(),
                         none.metrics(),
                         List.of(),
+                        none.rights(),
                         none.obstacles(),
                         none.topicCreation()));
     }

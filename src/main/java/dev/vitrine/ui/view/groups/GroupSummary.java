@@ -87,7 +87,12 @@ final class GroupSummary {
     }
 
     private double states(double from, double y) {
-        List<GroupState> states = group.protocol() == GroupProtocol.CONSUMER ? CONSUMER : CLASSIC;
+        List<GroupState> states =
+                switch (group.protocol()) {
+                    case CONSUMER -> CONSUMER;
+                    case SHARE -> List.of(GroupState.EMPTY, GroupState.STABLE, GroupState.DEAD);
+                    case CLASSIC, UNKNOWN -> CLASSIC;
+                };
         double x = from;
         for (int i = 0; i < states.size(); i++) {
             GroupState state = states.get(i);
@@ -206,6 +211,11 @@ final class GroupSummary {
     }
 
     private void second(double y) {
+        if (group.isShared()) {
+            String all = drawing.fit(String.join(" · ", text()), box.width(), TextStyle.BODY);
+            drawing.label(box.x(), y, all, TextStyle.BODY, Ink.MUTED, GROUND);
+            return;
+        }
         GroupHistory past = group.past();
         String number = seconds(past.unownedMs(nowMs)) + " s";
         String what = say("without an owner, added up over all partitions");
@@ -243,7 +253,7 @@ final class GroupSummary {
     private List<String> text() {
         List<String> words = new ArrayList<>();
         boolean classic = group.protocol() == GroupProtocol.CLASSIC;
-        words.add(say(classic ? "classic protocol" : "consumer protocol"));
+        words.add(say(group.protocol().message()));
         if (!group.assignor().isEmpty()) {
             words.add(group.assignor());
         }

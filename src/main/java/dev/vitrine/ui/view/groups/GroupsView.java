@@ -81,6 +81,9 @@ public final class GroupsView implements View {
         if (group == null) {
             return say("Groups: none yet");
         }
+        if (group.isShared()) {
+            return say("share group %s, %s", group.name(), group.state());
+        }
         return say(
                 "Group %s is %s with %s members; its partitions had no owner for %s s in total",
                 group.name(),
@@ -181,23 +184,8 @@ public final class GroupsView implements View {
             this.hue = hues(input.snapshot());
         }
 
-        Drawing draw() {
-            double y = MARGIN;
-            new GroupSummary(
-                            drawing,
-                            group,
-                            input.nowMs(),
-                            new Box(MARGIN, y, width, GroupSummary.HEIGHT))
-                    .draw(input.snapshot().groups());
-            y += GroupSummary.HEIGHT;
-            boolean beside = input.width() >= WIDE;
-            double lagsWidth =
-                    beside
-                            ? Math.clamp(
-                                    Math.floor(width * LAGS_SHARE), LAGS_WIDTH_MIN, LAGS_WIDTH_MAX)
-                            : width;
-            double left = beside ? width - lagsWidth - GAP : width;
-            Box area = new Box(MARGIN, y, left, Math.max(0, input.height() - y - MARGIN));
+        /// @return the height
+        private double drawOwners(Box area) {
             TimeAxis axis =
                     time.axis(
                             GroupGantt.left(area),
@@ -215,13 +203,38 @@ public final class GroupsView implements View {
                             input.palette(),
                             input.selection());
             gantt.draw();
-            time.drawSpan(drawing, MARGIN, y + 7);
-            double bottom = y + gantt.height();
+            time.drawSpan(drawing, MARGIN, area.y() + 7);
+            return gantt.height();
+        }
+
+        private double drawRecords(Box area) {
+            time.clear();
+            return new ShareTable(drawing, group, area, input.nowMs(), hue).draw();
+        }
+
+        Drawing draw() {
+            double y = MARGIN;
+            new GroupSummary(
+                            drawing,
+                            group,
+                            input.nowMs(),
+                            new Box(MARGIN, y, width, GroupSummary.HEIGHT))
+                    .draw(input.snapshot().groups());
+            y += GroupSummary.HEIGHT;
+            boolean beside = input.width() >= WIDE;
+            double lagsWidth =
+                    beside
+                            ? Math.clamp(
+                                    Math.floor(width * LAGS_SHARE), LAGS_WIDTH_MIN, LAGS_WIDTH_MAX)
+                            : width;
+            double left = beside ? width - lagsWidth - GAP : width;
+            Box area = new Box(MARGIN, y, left, Math.max(0, input.height() - y - MARGIN));
+            double height = group.isShared() ? drawRecords(area) : drawOwners(area);
+            double bottom = y + height;
             double lagsY = beside ? y : bottom + 8;
             double lagsX = beside ? MARGIN + left + GAP : MARGIN;
-            boolean many = rows.ids().size() > OwnershipBars.LANES_MAX;
-            double lagsHeight =
-                    !beside ? 0 : many ? gantt.height() : Math.max(gantt.height(), area.height());
+            boolean many = !group.isShared() && rows.ids().size() > OwnershipBars.LANES_MAX;
+            double lagsHeight = !beside ? 0 : many ? height : Math.max(height, area.height());
             GroupLags lags =
                     new GroupLags(
                             drawing, group, new Box(lagsX, lagsY, lagsWidth, lagsHeight), hue);

@@ -84,7 +84,7 @@ record ReplicaComparison(
         List<Flag> flags = new ArrayList<>();
         for (GroupView group : snapshot.groups()) {
             for (Lag lag : group.lags()) {
-                if (lag.id().equals(partition.id()) && lag.committed() >= 0) {
+                if (lag.id().equals(partition.id()) && lag.committed() >= 0 && !group.isShared()) {
                     flags.add(new Flag(group.name(), lag.committed()));
                 }
             }

@@ -62,6 +62,7 @@ record ConsumerWaits(
             if (client != null) {
                 reasons.addAll(paused(client));
                 reasons.addAll(atBrokers(client.name()));
+                reasons.addAll(DeniedWaits.of(snapshot, client.name()));
             }
             GroupWaits.owned(group, member).forEach(id -> readers.put(id, member.clientId()));
         }
@@ -126,8 +127,12 @@ record ConsumerWaits(
         } else if (isUnexplained) {
             String text =
                     say(
-                            "group %s has no partition for %s: each partition has only one reader",
-                            group.name(), name);
+                            group.isShared()
+                                    ? "share group %s has not assigned a partition to %s yet"
+                                    : "group %s has no partition for %s: each partition has only"
+                                            + " one reader",
+                            group.name(),
+                            name);
             reasons.add(State.of(text, about, List.of()));
         }
         return reasons;
@@ -166,7 +171,15 @@ record ConsumerWaits(
         ClientView client = snapshot.client(reader);
         Integer near = client == null ? null : client.readReplicas().get(partition.id());
         int broker = near != null && nodes.works(near) ? near : partition.leader();
-        List<Wait> faults = nodes.blocked(ClientNames.endOf(reader), broker, RequestApi.FETCH);
+        List<Wait> faults =
+                nodes.blocked(
+                        ClientNames.endOf(reader),
+                        broker,
+                        group != null && group.isShared()
+                                ? new RequestApi[] {
+                                    RequestApi.SHARE_FETCH, RequestApi.SHARE_ACKNOWLEDGE
+                                }
+                                : new RequestApi[] {RequestApi.FETCH});
         if (!faults.isEmpty()) {
             reasons.add(
                     reason(say("%s gets no answer from broker %s", reader, broker), "", faults));
@@ -179,6 +192,9 @@ record ConsumerWaits(
         if (log.logEndOffset() > log.highWatermark() && !replicas.isEmpty()) {
             reasons.add(
                     reason(say("the newest records are above the high watermark"), "", replicas));
+        }
+        if (group != null && group.isShared()) {
+            reasons.addAll(new ShareWaits(snapshot, partitions, group).of(partition));
         }
         // A reader beyond the last stable offset does not use read_committed.
         long position = position(partition, group);

@@ -50,6 +50,7 @@ record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitions)
                         RequestApi.SYNC_GROUP,
                         RequestApi.HEARTBEAT,
                         RequestApi.CONSUMER_GROUP_HEARTBEAT,
+                        RequestApi.SHARE_GROUP_HEARTBEAT,
                         RequestApi.OFFSET_FETCH,
                         RequestApi.OFFSET_COMMIT);
         String text =
@@ -136,7 +137,7 @@ record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitions)
     /// Why nobody reads the partitions of a member whose client has ended.
     List<Wait> ofGone(GroupView group, MemberView member) {
         List<Wait> end = gone(member);
-        return end.isEmpty() || member.assignment().isEmpty()
+        return end.isEmpty() || group.isShared() || member.assignment().isEmpty()
                 ? List.of()
                 : List.of(
                         new State(

@@ -54,6 +54,9 @@ final class Waits {
     }
 
     private List<Wait> of(@Nullable ClientView client) {
+        if (client != null && snapshot.rights().denials().containsKey(client.name())) {
+            return DeniedWaits.of(snapshot, client.name());
+        }
         List<Wait> statements = new ArrayList<>();
         // A client from outside loses its connections with the brokers, and may still be waiting.
         if (client != null

@@ -1,0 +1,137 @@
+package dev.vitrine.ui.view.groups;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.ShareSpan;
+import dev.vitrine.projection.snapshot.SharedPartition;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/// Lists the delivered records of a share group, in place of the chart of owners: first those that
+/// are not done, then the newest others.
+record ShareTable(
+        DrawingBuilder drawing,
+        GroupView group,
+        Box area,
+        long nowMs,
+        ToIntFunction<TopicPartition> hue) {
+    static final int ROWS_MAX = 24;
+
+    private static final double LINE = 20;
+    private static final double GAP = 8;
+
+    /// Where the columns begin and the last one ends, as shares of the width.
+    private static final List<Double> EDGES = List.of(0.0, 0.17, 0.3, 0.44, 0.84, 1.0);
+
+    private record Row(TopicPartition id, ShareSpan span) {}
+
+    /// @return its height
+    double draw() {
+        List<Row> rows = new ArrayList<>();
+        for (SharedPartition partition : group.shares().partitions()) {
+            partition.spans().stream()
+                    .filter(ShareSpan::hasRecords)
+                    .forEach(span -> rows.add(new Row(partition.id(), span)));
+        }
+        rows.sort(
+                Comparator.comparing((Row row) -> row.span.state().isDone())
+                        .thenComparingLong(row ->
+                                row.span.state().isDone() ? -row.span.from() : row.span.from()));
+        List<String> heads =
+                List.of(
+                        say("partition"),
+                        say("offsets"),
+                        say("deliveries"),
+                        say("state"),
+                        say("lock ends in"));
+        for (int i = 0; i < heads.size(); i++) {
+            write(0, i, heads.get(i), TextStyle.SMALL_STRONG, Ink.MUTED);
+        }
+        int shown = Math.min(ROWS_MAX, rows.size());
+        for (int i = 0; i < shown; i++) {
+            draw(i + 1, rows.get(i));
+        }
+        if (rows.isEmpty()) {
+            write(1, 3, say("nothing delivered yet"), TextStyle.BODY, Ink.MUTED);
+        } else if (shown < rows.size()) {
+            write(
+                    shown + 1,
+                    0,
+                    "+ " + say("%s more", rows.size() - shown),
+                    TextStyle.BODY,
+                    Ink.MUTED);
+        }
+        return (shown + 2) * LINE;
+    }
+
+    private void draw(int line, Row row) {
+        ShareSpan span = row.span;
+        Ink ink =
+                switch (span.state()) {
+                    case ACQUIRED -> Ink.TEXT;
+                    case AVAILABLE -> Ink.WARNING_TEXT;
+                    case ACKNOWLEDGED -> Ink.MUTED;
+                    case ARCHIVED -> Ink.DANGER_TEXT;
+                };
+        write(
+                line,
+                0,
+                drawing.fit(row.id, width(0), TextStyle.BODY),
+                TextStyle.BODY,
+                Ink.hueText(hue.applyAsInt(row.id)));
+        write(line, 1, span.offsets(), TextStyle.BODY, ink);
+        write(line, 2, Integer.toString(span.deliveries()), TextStyle.BODY, ink);
+        write(
+                line,
+                3,
+                say(span.message()),
+                span.isLocked() ? TextStyle.STRONG : TextStyle.BODY,
+                ink);
+        if (span.isLocked()) {
+            write(
+                    line,
+                    4,
+                    NumberFormats.duration(Math.max(0, span.lockedUntilMs() - nowMs)),
+                    TextStyle.BODY,
+                    ink);
+        }
+        String text =
+                say(
+                        "%s-%s, offset %s: %s",
+                        row.id.topic(), row.id.partition(), span.offsets(), say(span.message()));
+        drawing.add(
+                new DrawnElement(
+                        "groups-records-" + row.id + "-" + span.from(),
+                        DrawnElement.Role.NOTE,
+                        text,
+                        span.state().name(),
+                        text + "\n" + say("delivery %s", span.deliveries()),
+                        new Box(area.x(), area.y() + line * LINE, area.width(), LINE)));
+    }
+
+    private double width(int column) {
+        return (EDGES.get(column + 1) - EDGES.get(column)) * area.width() - GAP;
+    }
+
+    private void write(int line, int column, String text, TextStyle style, Ink ink) {
+        drawing.label(
+                Math.rint(area.x() + EDGES.get(column) * area.width()),
+                area.y() + (line + 0.5) * LINE,
+                drawing.fit(text, width(column), style),
+                style,
+                ink,
+                Tint.of(Ink.STAGE));
+    }
+}
