@@ -47,7 +47,7 @@ export class Lesson {
       this.#select(Number.isSafeInteger(number) ? String(number) : '')
     }
     byId('player').onclick = event => this.#click(event)
-    byId('player').onpointerover = event => this.#light(dataAt(event, 'phrase'))
+    byId('player').onpointerover = event => this.#light(dataAt(event, 'phrase') ?? all('mark:focus-within')[0]?.dataset.phrase)
     byId('text').addEventListener('focusin', event => this.stage.reveal(this.#light(dataAt(event, 'phrase'))))
     addEventListener('keydown', event => this.#key(event))
     addEventListener('forgotten', () => this.#restart())
