@@ -122,11 +122,12 @@ final class SimulationTest {
     /// - 9502343: topics are created while the first join of a group is written.
     /// - 9504240: a follower truncates its log, and no record follows.
     /// - 10000174: pruned records of the share state return after a crash.
+    /// - 10000457: a damaged copy is the last known leader, while another one is eligible.
     @ParameterizedTest
     @ValueSource(
             longs = {
                 228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343, 9504240,
-                10000174
+                10000174, 10000457
             })
     @Tag("slow")
     @Tag("computes")

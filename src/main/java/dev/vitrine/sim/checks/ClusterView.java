@@ -116,7 +116,9 @@ public final class ClusterView {
         }
         Set<Integer> weakCopies = weak.get(key);
         if (weakCopies != null) {
-            weakCopies.retainAll(now.holders());
+            // The last known leader is elected if the eligible replicas crash too.
+            weakCopies.removeIf(
+                    node -> !now.holders().contains(node) && !now.lastKnownElr().contains(node));
             if (known != null && known.hasNobodyLeft()) {
                 weakCopies.remove(now.leader());
             }
