@@ -200,8 +200,7 @@ final class ShareFetch {
                 .removeIf(each ->
                         !session.onResult(each.getKey(), each.getValue().errorCode() != 0)
                                 && each.getValue().acquiredRecords().isEmpty());
-        boolean isThrottled = throttles.mayLimit(call) && !throttles.admitFetched(call, answer());
-        if (isThrottled) {
+        if (throttles.mayLimit(call) && !throttles.admitFetched(call, answer())) {
             results.clear();
         }
 
@@ -214,11 +213,7 @@ final class ShareFetch {
         if (request.shareSessionEpoch() == ShareSession.CLOSE) {
             partitions.sessions().close(session);
         }
-        call.reply(
-                isThrottled
-                        ? answer().setAcquisitionLockTimeoutMs(0)
-                                .setThrottleTimeMs(call.throttleMs())
-                        : answer());
+        call.reply(answer().setThrottleTimeMs(call.throttleMs()));
     }
 
     private ShareFetchResponseData answer() {
