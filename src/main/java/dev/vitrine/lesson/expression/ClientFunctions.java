@@ -65,8 +65,13 @@ record ClientFunctions(Snapshot snapshot, boolean hasProgram) {
                 .filter(each -> is(client, each.last().clientId()));
     }
 
-    Value isThrottled(String client) {
-        return Value.of(throttlesOf(client).anyMatch(Throttling.Client::isPausing));
+    Value throttledMs(String client) {
+        return Value.of(
+                throttlesOf(client)
+                        .filter(Throttling.Client::isPausing)
+                        .mapToLong(each -> snapshot.atMs() - each.last().atMs())
+                        .max()
+                        .orElse(Value.NONE));
     }
 
     Value throttles(String client) {

@@ -265,7 +265,7 @@ public final class ExpressionEvaluator {
             case PER -> MeasureFunctions.per(computed(arguments, 0), computed(arguments, 1));
             case REQUESTS, REQUEST_BYTES, RESPONSE_BYTES, ERRORS ->
                     clients().ofClient(function, name(arguments), name(arguments, 1));
-            case THROTTLED -> clients().isThrottled(name(arguments));
+            case THROTTLED_MS -> clients().throttledMs(name(arguments));
             case THROTTLES -> clients().throttles(name(arguments));
             case PRODUCE_QUOTA -> clients().produceQuota(name(arguments));
             case COUNT_OF -> clients().count(name(arguments), name(arguments, 1), Count::count);

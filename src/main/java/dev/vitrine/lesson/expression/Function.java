@@ -370,7 +370,11 @@ public enum Function {
             API),
     RESPONSE_BYTES(
             "responseBytes", NUMBER, "the bytes of the responses to these requests", CLIENT, API),
-    THROTTLED("throttled", TRUTH, "whether a client has to pause now because of a quota", CLIENT),
+    THROTTLED_MS(
+            "throttledMs",
+            NUMBER,
+            "for how long a client has been in its present pause for a quota; none without one",
+            CLIENT),
     THROTTLES(
             "throttles",
             NUMBER,

@@ -41,6 +41,9 @@ final class ExchangeLanes {
                 double y = isBehindOthers ? geometry.besideRow(card, true) : endY(each, brokers);
                 ExchangeLane lane = new ExchangeLane(measure, content, each, left, right, card);
                 if (!isBehindOthers && StageClient.left(content).size() > 1) {
+                    // At the height of the log, a throttle would seem to stop the other producers
+                    // too.
+                    y = each.kind() == Exchange.Kind.THROTTLED ? Math.round(own.centreY()) : y;
                     // Beside another producer's card the answer would seem to be for that one.
                     y = StageGeometry.clamp(y, own.y() + lane.above(), own.bottom() - lane.below());
                 }
