@@ -7,6 +7,7 @@ import dev.vitrine.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -190,7 +191,10 @@ public final class RightsFold implements Copyable {
         if (view == null) {
             view =
                     new Rights(
-                            List.copyOf(acls), Map.copyOf(users), Map.copyOf(denials), justRemoved);
+                            List.copyOf(acls),
+                            Collections.unmodifiableMap(new TreeMap<>(users)),
+                            Collections.unmodifiableMap(new TreeMap<>(denials)),
+                            justRemoved);
         }
         return view;
     }

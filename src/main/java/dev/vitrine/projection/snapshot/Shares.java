@@ -4,12 +4,11 @@ import dev.vitrine.event.TopicPartition;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /// What a share group has in place of owners and committed offsets. Empty for other groups.
 ///
 /// @param paused the clients of the app that do not poll
-public record Shares(List<SharedPartition> partitions, Set<String> paused) {
+public record Shares(List<SharedPartition> partitions, List<String> paused) {
     public SharedPartition of(TopicPartition id) {
         return partitions.stream()
                 .filter(each -> each.id().equals(id))

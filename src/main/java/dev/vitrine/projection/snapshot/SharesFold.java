@@ -126,7 +126,7 @@ final class SharesFold implements Copyable {
             List<SharedPartition> all = new ArrayList<>();
             parts.forEach((id, part) ->
                     all.add(new SharedPartition(id, part.startOffset, part.spans.view())));
-            view = new Shares(List.copyOf(all), Set.copyOf(paused));
+            view = new Shares(List.copyOf(all), List.copyOf(paused));
         }
         return view;
     }

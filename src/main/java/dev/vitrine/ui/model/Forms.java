@@ -256,11 +256,15 @@ public final class Forms {
             int processingMs,
             Map<String, String> settings) {
         public Consumer(String name, String group, String topic) {
+            this(name, group, topic, PROTOCOLS.getFirst());
+        }
+
+        private Consumer(String name, String group, String topic, String protocol) {
             this(
                     name,
                     group,
                     topic,
-                    PROTOCOLS.getFirst(),
+                    protocol,
                     DEFAULT,
                     ISOLATIONS.getFirst(),
                     ConsumerPlan.Commit.AUTO.text(),
@@ -272,7 +276,13 @@ public final class Forms {
             String group =
                     snapshot.groups().isEmpty() ? "billing" : snapshot.groups().getFirst().name();
             String name = Naming.numbered(group, 1, taken -> isHere(snapshot, taken));
-            return new Consumer(name, group, firstTopic(snapshot));
+            boolean isShared =
+                    !snapshot.groups().isEmpty() && snapshot.groups().getFirst().isShared();
+            return new Consumer(
+                    name,
+                    group,
+                    firstTopic(snapshot),
+                    isShared ? ShownConsumer.SHARE : PROTOCOLS.getFirst());
         }
 
         public static Consumer of(ConsumerPlan plan) {
@@ -298,6 +308,11 @@ public final class Forms {
             Optional<String> ofClient = rejectionOfClient(snapshot, "consumer", name, topic);
             if (ofClient.isPresent()) {
                 return ofClient;
+            }
+            Snapshot.GroupView known = snapshot.group(group);
+            if (known != null && known.isShared() != isShared()) {
+                return Optional.of(
+                        say("A share group and a consumer group cannot have the same name."));
             }
             Optional<String> ofGroup = Naming.rejection("group", group);
             return ofGroup.isPresent() ? ofGroup : rejection();

@@ -240,7 +240,8 @@ final class ReaderMarks {
         if (isHeldBack(log.row().log()) && content.options().explains(Term.LAST_STABLE_OFFSET)) {
             lastStableOffset(lines, lines.below(Math.max(1, used)));
         }
-        new RightsWords(lines.drawing(), content).ofTopic(lines, lines.last());
+        new RightsWords(lines.drawing(), content)
+                .ofTopic(lines, lines.below(content.readerRoom().lines(content) - 1));
         new RecordTimes(lines, content).draw(cells);
         RecordWords words = new RecordWords(lines);
         Box above = lines.above();

@@ -91,7 +91,7 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
     /// Says after the last count what the numbers are, if the cells are too narrow for that.
     private void nameCounts(Box line, Cell last) {
         Box cell = lines.track().cell(last.offset());
-        String word = say("delivered");
+        String word = "← " + say("deliveries");
         Box box =
                 SignLines.in(line, cell.right() + AIR / 2, drawing().width(word, TextStyle.STRONG));
         if (!hasWideCells() && lines.take(box)) {

@@ -77,11 +77,6 @@ final class SignLines {
                 height);
     }
 
-    /// The lowest line.
-    Box last() {
-        return spare == 0 ? below(count - 1) : across(top + count * line + spare - SIGN, SIGN);
-    }
-
     /// Keeps the spare line with the first groups. Call it before any sign is placed.
     void putSpareAfter(int lines) {
         beforeSpare = lines;

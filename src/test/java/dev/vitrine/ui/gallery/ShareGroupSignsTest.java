@@ -14,6 +14,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ShareSpans;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.view.groups.GroupsView;
@@ -136,5 +137,12 @@ final class ShareGroupSignsTest {
                 .contains("orders-0, offset 0–2: locked for ann");
         assertThat(texts.of(new WhyView(), KITCHEN))
                 .anyMatch(text -> text.contains("bob holds offset 3"));
+    }
+
+    @Test
+    void formOffersAMemberThatCanJoin() {
+        assertThat(Forms.Consumer.suggested(script.snapshot()).protocol()).isEqualTo("share");
+        assertThat(new Forms.Consumer("cem", "kitchen", "orders").rejection(script.snapshot()))
+                .isPresent();
     }
 }
