@@ -28,7 +28,11 @@ final class LessonShareConsumer extends ReadingClient {
     /// Acknowledgements that wait for a record.
     private static final int ORDERS_MAX = 100;
 
-    private static final Duration POLL = Duration.ofMillis(100);
+    /// Each poll asks for records once. One that began just as the answer to the last one arrived
+    /// would lock a second record, so a poll waits until it has one.
+    private static final Duration POLL = Duration.ofDays(1);
+
+    private static final long LOOK_MS = 100;
     private static final Duration CLOSE = Duration.ofSeconds(1);
     private static final long JOIN_MS_MAX = 5_000;
 
@@ -136,7 +140,7 @@ final class LessonShareConsumer extends ReadingClient {
                 accepted == plan.stuckAfter()
                         ? Long.MAX_VALUE
                         : clock.nowMs() + plan.processingMs();
-        if (!await(() -> endMs - clock.nowMs())) {
+        if (!await(() -> paused ? Long.MAX_VALUE : endMs)) {
             return null;
         }
         if (plan.failures().isFailure(record.value())) {
@@ -145,12 +149,16 @@ final class LessonShareConsumer extends ReadingClient {
         return Acknowledgement.ACCEPT;
     }
 
-    /// @param leftMs how long it must still wait, in the cluster's time
+    /// The cluster's time is skipped only while this thread reads the clock.
+    ///
+    /// @param endMs when the wait ends, in the cluster's time
     /// @return false when the consumer must stop
-    private boolean await(LongSupplier leftMs) throws InterruptedException {
+    private boolean await(LongSupplier endMs) throws InterruptedException {
         synchronized (orders) {
-            for (long ms = leftMs.getAsLong(); ms > 0 && !stopping; ms = leftMs.getAsLong()) {
-                orders.wait(Math.min(ms, POLL.toMillis()));
+            for (long ms = endMs.getAsLong() - clock.nowMs();
+                    ms > 0 && !stopping;
+                    ms = endMs.getAsLong() - clock.nowMs()) {
+                orders.wait(Math.min(ms, LOOK_MS));
             }
             return !stopping;
         }
@@ -194,7 +202,8 @@ final class LessonShareConsumer extends ReadingClient {
         wake();
     }
 
-    /// Kafka's share consumer cannot pause, so it stops polling. It does not know its partitions.
+    /// Kafka's share consumer cannot pause, so it stops working. A fetch that is under way still
+    /// locks its records. The client does not know its partitions.
     @Override
     void setPaused(boolean now) {
         paused = now;

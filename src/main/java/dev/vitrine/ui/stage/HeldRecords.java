@@ -35,7 +35,7 @@ record HeldRecords(StageContent content, RecordContents contents, StageClient cl
             return Optional.empty();
         }
         long count = count(held);
-        String what = count == 1 ? name(id, span.from()) : say("%s {record|records}", count);
+        String what = count == 1 ? name(id, span.from()) : Long.toString(count);
         SignMeaning meaning =
                 SignMeaning.of(
                         Sign.HOLDS,
