@@ -37,7 +37,7 @@ class ConformancePageTest {
                     "k848",
                     "transactions",
                     "admin",
-                    "quotas");
+                    "quotas", "login", "rights");
 
     @Test
     void pageMatchesTheTables() throws IOException {
@@ -77,6 +77,9 @@ class ConformancePageTest {
                 - when it finds a difference that is not in the list below,
                 - when a difference in the list no longer occurs,
                 - when no script uses a version that Vitrine advertises.
+
+                The areas `login` and `rights` run on one broker of each, with a SASL listener and an authorizer:
+                `-Dtest=LoginConformanceTest`.
 
                 Kafka's tools run against both clusters, too. They must print the same and end with the same exit code.
 
@@ -131,6 +134,8 @@ class ConformancePageTest {
                   the next record.
                 - A share fetch reads at most 1 MiB of a partition, or one batch. When records have failed often, Kafka
                   delivers halves of the range that was first acquired, and Vitrine halves of their batch in the log.
+                - Without `sasl.enabled.mechanisms`, PLAIN and SCRAM are enabled. Kafka's default is Kerberos.
+                - The settings of a broker do not list its port for other brokers. Nodes need no ACL there.
                 - A broker that has stopped cleanly may register again at once. Kafka rejects it with
                   DUPLICATE_BROKER_REGISTRATION until its last session has ended, up to `broker.session.timeout.ms`. So
                   nobody has to wait when a lesson restarts a broker.

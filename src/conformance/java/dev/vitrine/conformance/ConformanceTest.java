@@ -143,7 +143,7 @@ final class ConformanceTest {
         return down;
     }
 
-    private static SortedMap<Integer, InetSocketAddress> addresses(String bootstrap) {
+    static SortedMap<Integer, InetSocketAddress> addresses(String bootstrap) {
         SortedMap<Integer, InetSocketAddress> addresses = new TreeMap<>();
         for (String address : bootstrap.split(",")) {
             String[] parts = address.split(":");

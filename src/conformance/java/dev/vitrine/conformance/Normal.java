@@ -207,6 +207,7 @@ final class Normal {
                     return byKey;
                 }
             } else if (field.equals("isrNodes")
+                    || field.equals("mechanisms")
                     || field.equals("partitions") && step.api() == ApiKeys.DESCRIBE_TRANSACTIONS) {
                 elements.sort(Comparator.comparing(JsonNode::asText));
             }
@@ -270,6 +271,9 @@ final class Normal {
         }
 
         private JsonNode port(JsonNode value) {
+            if (value.asInt() > 0 && value.asInt() == names.side.loginPort) {
+                return JSON.textNode("port for logins");
+            }
             return names.side.brokers().entrySet().stream()
                     .filter(broker -> broker.getValue().getPort() == value.asInt())
                     .findFirst()

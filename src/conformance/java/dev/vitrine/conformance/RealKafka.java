@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 /// under `target`.
 final class RealKafka implements Servers {
     private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
+    private static final String SASL = "SASL_PLAINTEXT";
     private static final int START_S_MAX = 120;
     private static final int FORMAT_S_MAX = 60;
 
@@ -28,6 +29,7 @@ final class RealKafka implements Servers {
     private final SortedMap<Integer, InetSocketAddress> brokers = new TreeMap<>();
     private final Thread atExit = new Thread(this::killAll);
     private long launchedNanos;
+    private int loginPort;
 
     private RealKafka(Path folder) {
         this.folder = folder;
@@ -52,9 +54,33 @@ final class RealKafka implements Servers {
         }
     }
 
+    /// Starts one broker that also has a listener for SASL/PLAIN and SCRAM.
+    ///
+    /// @param users the passwords of SASL/PLAIN, by name
+    static RealKafka withLogins(Map<String, String> settings, Map<String, String> users)
+            throws IOException {
+        String modules = "org.apache.kafka.common.security.";
+        StringBuilder plain = new StringBuilder(modules + "plain.PlainLoginModule required");
+        users.forEach(
+                (name, password) -> plain.append(" user_%s=\"%s\"".formatted(name, password)));
+        Map<String, String> all = new TreeMap<>(settings);
+        all.put(jaasOf("plain"), plain + ";");
+        all.put(jaasOf("scram-sha-256"), modules + "scram.ScramLoginModule required;");
+        all.put(jaasOf("scram-sha-512"), modules + "scram.ScramLoginModule required;");
+        return start(1, all);
+    }
+
+    private static String jaasOf(String mechanism) {
+        return "listener.name.sasl_plaintext." + mechanism + ".sasl.jaas.config";
+    }
+
+    int loginPort() {
+        return loginPort;
+    }
+
     private void startAll(int count, Map<String, String> settings, List<String> tuning)
             throws IOException {
-        List<Integer> ports = freePorts(2 * count);
+        List<Integer> ports = freePorts(3 * count);
         String voters =
                 IntStream.rangeClosed(1, count)
                         .mapToObj(id -> id + "@127.0.0.1:" + ports.get(count + id - 1))
@@ -63,13 +89,19 @@ final class RealKafka implements Servers {
         for (int id = 1; id <= count; id++) {
             Map<String, String> all = new TreeMap<>(settings);
             String listener = "PLAINTEXT://127.0.0.1:" + ports.get(id - 1);
+            String protocols = "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT";
+            if (settings.containsKey(jaasOf("plain"))) {
+                loginPort = ports.get(2 * count + id - 1);
+                listener += "," + SASL + "://127.0.0.1:" + loginPort;
+                protocols += "," + SASL + ":" + SASL;
+            }
             all.put("process.roles", "broker,controller");
             all.put("node.id", String.valueOf(id));
             all.put("broker.rack", "rack" + id);
             all.put("listeners", listener + ",CONTROLLER://127.0.0.1:" + ports.get(count + id - 1));
             all.put("advertised.listeners", listener);
             all.put("controller.listener.names", "CONTROLLER");
-            all.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+            all.put("listener.security.protocol.map", protocols);
             all.put("controller.quorum.voters", voters);
             all.put("log.dirs", folder.resolve("data-" + id).toAbsolutePath().toString());
             Path file = folder.resolve(id + ".properties");

@@ -46,6 +46,8 @@ final class Runner {
                     ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
                     ApiKeys.DESCRIBE_CLUSTER,
                     ApiKeys.DESCRIBE_QUORUM,
+                    ApiKeys.DESCRIBE_ACLS,
+                    ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                     ApiKeys.DESCRIBE_CONFIGS,
                     ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                     ApiKeys.LIST_CONFIG_RESOURCES,
@@ -285,7 +287,7 @@ final class Runner {
         private Wire wire(Step step) throws IOException {
             int broker = broker(step.to());
             String client = new Template(values).text(step.client());
-            String name = step.connection() + " of " + client + " to " + broker;
+            String name = step.connection() + " of " + client + " to " + broker + " as " + step.user();
             Wire known = wires.get(name);
             if (known != null && known.isUsable()) {
                 return known;
@@ -293,8 +295,11 @@ final class Runner {
             if (known != null && later.values().stream().noneMatch(l -> l.wire() == known)) {
                 known.close();
             }
-            Wire fresh = new Wire(side.broker(broker));
-            fresh.setClientId(client);
+            Wire fresh =
+                    step.user().isPresent()
+                            ? Wire.toSaslPort(side.loginPort, step.user().get())
+                            : new Wire(side.broker(broker));
+fresh.setClientId(client);
             wires.put(name, fresh);
             return fresh;
         }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import org.apache.kafka.common.protocol.ApiKeys;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,8 @@ import java.util.Optional;
 /// step that creates a topic whose partition p is led by broker p mod 3 + 1 and that captures its
 /// `id`.
 ///
-/// `{"use": NAME}` stands for the steps of that name in `fragments.json`.
+/// `{"use": NAME}` stands for the steps of that name in `fragments.json`. A step with
+/// `"everyVersion": true` stands for one in each version.
 ///
 /// @param once what is done once before the script is run in its versions and at its edges; there,
 ///   `${run}` is what `${once}` is in `steps`
@@ -43,11 +46,24 @@ record Script(String area, String name, List<Step> once, List<Step> steps) {
         for (JsonNode step : said) {
             if (step.has("use")) {
                 steps.addAll(steps(FRAGMENTS.path(step.get("use").asText())));
+            } else if (step.has("everyVersion")) {
+                steps.addAll(inEveryVersion(step));
             } else {
                 steps.add(new Step(step.has("topic") ? creation(step) : step));
             }
         }
         return List.copyOf(steps);
+    }
+
+    private static List<Step> inEveryVersion(JsonNode said) {
+        ApiKeys api = Step.api(said.path("call").asText());
+        List<Step> steps = new ArrayList<>();
+        for (int version = api.oldestVersion(); version <= api.latestVersion(false); version++) {
+            ObjectNode step = said.deepCopy();
+            step.remove("everyVersion");
+            steps.add(new Step(step.put("version", version)));
+        }
+        return steps;
     }
 
     private static JsonNode creation(JsonNode said) {

@@ -33,6 +33,9 @@ final class Side {
 
     private OptionalInt coordinator = OptionalInt.empty();
 
+    /// Where clients log in at broker 1; 0 for nowhere.
+    int loginPort;
+
     /// Topic ids by themselves, as `id of NAME`.
     final Map<String, String> topics = new TreeMap<>();
 

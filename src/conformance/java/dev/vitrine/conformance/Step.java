@@ -21,6 +21,7 @@ import java.util.TreeMap;
 /// | `to` | the broker's id, which may be a captured one; 1 when it is missing; `{"coordinator": GROUP}` the broker that coordinates the group, `{"stranger": GROUP}` another; `{"other": ID}` one with another id |
 /// | `on` | the connection's name, for scripts that need several |
 /// | `client` | the client id, which has its own connection |
+/// | `as` | the user that logs in first, with SASL/PLAIN; empty for the SASL port without a login |
 /// | `vary` | the step whose versions and edges the script is run for |
 /// | `upTo` | the last version of these; the edges are those of this version |
 /// | `only`, `skip` | regular expressions on an edge's name: which edges are asked |
@@ -47,6 +48,7 @@ record Step(JsonNode said) {
                     "version",
                     "to",
                     "on",
+                    "as",
                     "vary",
                     "client",
                     "upTo",
@@ -92,6 +94,10 @@ record Step(JsonNode said) {
 
     String client() {
         return said.path("client").asText(Wire.CLIENT_ID);
+}
+
+    Optional<String> user() {
+        return Optional.ofNullable(said.get("as")).map(JsonNode::asText);
     }
 
     boolean isVaried() {

@@ -1,5 +1,7 @@
 package dev.vitrine.conformance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -17,11 +19,14 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.util.Base64;
 
 /// A connection to one broker, on which one request is on the way at a time.
 final class Wire implements AutoCloseable {
     static final String CLIENT_ID = "conformance";
 
+    static final String PASSWORD = "secret";
+    private static final int LOGIN_MS_MAX = 20_000;
     private static final int CORRELATION_ID = 42;
 
     private final Socket socket = new Socket();
@@ -33,6 +38,28 @@ final class Wire implements AutoCloseable {
         socket.connect(broker);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
+    }
+
+    /// @param user who logs in with SASL/PLAIN; empty for nobody
+    static Wire toSaslPort(int port, String user) throws IOException {
+        Wire wire = new Wire(new InetSocketAddress("127.0.0.1", port));
+        if (!user.isEmpty()) {
+            byte[] message = ("\0" + user + "\0" + PASSWORD).getBytes(UTF_8);
+            wire.loginStep(ApiKeys.SASL_HANDSHAKE, "mechanism", "PLAIN");
+            wire.loginStep(
+                    ApiKeys.SASL_AUTHENTICATE,
+                    "authBytes",
+                    Base64.getEncoder().encodeToString(message));
+        }
+        return wire;
+    }
+
+    private void loginStep(ApiKeys api, String field, String value) throws IOException {
+        send(api, (short) 1, JsonNodeFactory.instance.objectNode().put(field, value));
+        ObjectNode answer = answer(api, (short) 1, LOGIN_MS_MAX);
+        if (answer.path("errorCode").asInt(-1) != 0) {
+            throw new IllegalStateException("the login failed: " + answer);
+        }
     }
 
     /// Whether another request can go this way.

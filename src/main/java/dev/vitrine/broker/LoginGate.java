@@ -1,7 +1,6 @@
 package dev.vitrine.broker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// Stops the frames of a connection to the SASL port while its client is not logged in.
 
 import dev.vitrine.env.Environment;
 import dev.vitrine.event.Event;
@@ -20,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+/// Stops the frames of a connection to the SASL port while its client is not logged in.
 final class LoginGate implements Login.Observer {
     private final int nodeId;
     private final long connection;

@@ -7,13 +7,13 @@ import dev.vitrine.security.IpAddresses;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
-/// Decides which ACLs are created and deleted. Errors and their texts are Kafka's.
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+/// Decides which ACLs are created and deleted. Errors and their texts are Kafka's.
 public final class AclDecisions {
     /// The most ACLs of a cluster. A check reads all those of a principal.
     public static final int ACLS_MAX = 10_000;

@@ -5,12 +5,12 @@ import dev.vitrine.security.ScramKeys;
 import dev.vitrine.security.ScramUsers;
 
 import org.apache.kafka.common.protocol.Errors;
-/// Decides the changes of SCRAM credentials (KIP-554). Errors and their texts are Kafka's.
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+/// Decides the changes of SCRAM credentials (KIP-554). Errors and their texts are Kafka's.
 public final class ScramDecisions {
     /// The most users with SCRAM credentials.
     public static final int USERS_MAX = 10_000;

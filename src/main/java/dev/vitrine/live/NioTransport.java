@@ -438,8 +438,10 @@ final class NioTransport implements Transport {
             return;
         }
         memory.count(connection);
-        if (connection.state == State.CLOSING && (connection.out.isEmpty() || isHeldBack)) {
-            // Frames that a fault holds back are lost when the connection closes.
+        // Frames that a fault holds back are lost when the connection closes. But the answer to a
+        // failed login waits, or slow time would turn a wrong password into a timeout.
+        boolean losesRest = isHeldBack && !connection.isAtSaslPort();
+        if (connection.state == State.CLOSING && (connection.out.isEmpty() || losesRest)) {
             finish(connection, false);
         } else {
             updateInterest(connection);

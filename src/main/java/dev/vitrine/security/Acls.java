@@ -1,7 +1,6 @@
 package dev.vitrine.security;
 
 import org.apache.kafka.common.acl.AclBindingFilter;
-/// The ACLs of a cluster. Only the replay of the metadata log changes them.
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+/// The ACLs of a cluster. Only the replay of the metadata log changes them.
 public final class Acls {
     /// Has no empty set.
     private final Map<String, Set<Acl>> byPrincipal = new TreeMap<>();

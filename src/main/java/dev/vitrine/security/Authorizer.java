@@ -6,6 +6,10 @@ import dev.vitrine.config.Settings;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
+
+import java.util.List;
+import java.util.stream.Stream;
+
 /// Decides as Kafka's `StandardAuthorizer` (KIP-801). The first case that applies counts:
 ///
 /// 1. A super user may do everything.
@@ -13,10 +17,6 @@ import org.apache.kafka.common.resource.ResourceType;
 /// 3. An ACL allows it.
 /// 4. The resource has no ACL at all: `allow.everyone.if.no.acl.found` decides.
 /// 5. It is denied.
-
-import java.util.List;
-import java.util.stream.Stream;
-
 public final class Authorizer {
     private static final String ALL_USERS = "User:*";
 

@@ -1,14 +1,6 @@
 package dev.vitrine.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// SASL on one connection (KIP-43, KIP-152). With `connections.max.reauth.ms` the client repeats it
-// in time (KIP-368).
-///
-/// ```text
-/// NEW ──handshake──▶ EXCHANGING ──accepted──▶ LOGGED_IN
-///  │                   │    ▲                     │
-///  └──▶ FAILED ◀───────┘    └──────handshake──────┘
-/// ```
 
 import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.env.Environment;
@@ -22,6 +14,14 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 
+/// SASL on one connection (KIP-43, KIP-152). With `connections.max.reauth.ms` the client repeats it
+/// in time (KIP-368).
+///
+/// ```text
+/// NEW ──handshake──▶ EXCHANGING ──accepted──▶ LOGGED_IN
+///  │                   │    ▲                     │
+///  └──▶ FAILED ◀───────┘    └──────handshake──────┘
+/// ```
 public final class Login {
     public enum State {
         NEW,

@@ -3,11 +3,11 @@ package dev.vitrine.security;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
-/// What the sender of one request may do.
 
 import java.util.ArrayList;
 import java.util.List;
 
+/// What the sender of one request may do.
 public final class Rights {
     /// Those of a node, and of all clients when there is no authorizer.
     public static final Rights ALL = new Rights(null, "", "", (_, _, _) -> {});

@@ -1,7 +1,6 @@
 package dev.vitrine.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// The two SCRAM mechanisms (RFC 5802).
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
+/// The two SCRAM mechanisms (RFC 5802).
 public enum Scram {
     SHA_256(1, 256),
     SHA_512(2, 512);

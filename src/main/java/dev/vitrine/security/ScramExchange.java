@@ -3,15 +3,6 @@ package dev.vitrine.security;
 import dev.vitrine.event.Reason;
 
 import org.jspecify.annotations.Nullable;
-/// SASL/SCRAM (RFC 5802) without channel binding. Both sides prove that they know the password, and
-// neither sends it.
-///
-/// ```text
-/// client: n,,n=USER,r=NONCE
-/// broker: r=LONGER NONCE,s=SALT,i=ITERATIONS
-/// client: c=biws,r=LONGER NONCE,p=PROOF
-/// broker: v=SIGNATURE
-/// ```
 
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -20,6 +11,15 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// SASL/SCRAM (RFC 5802) without channel binding. Both sides prove that they know the password, and
+/// neither sends it.
+///
+/// ```text
+/// client: n,,n=USER,r=NONCE
+/// broker: r=LONGER NONCE,s=SALT,i=ITERATIONS
+/// client: c=biws,r=LONGER NONCE,p=PROOF
+/// broker: v=SIGNATURE
+/// ```
 final class ScramExchange implements Exchange {
     private static final Pattern FIRST =
             Pattern.compile(

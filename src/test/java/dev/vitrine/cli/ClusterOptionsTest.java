@@ -7,8 +7,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.env.SecondListener;
 import dev.vitrine.lesson.TimingPreset;
+import dev.vitrine.live.SaslConfig;
 import dev.vitrine.run.ClusterSetup;
 
 import org.junit.jupiter.api.Test;
@@ -227,5 +229,37 @@ class ClusterOptionsTest {
             }
         }
         assertThat(read).isBetween(30, 270);
+    }
+
+    @Test
+    void aFileAndTheOptionsGiveTheUsers() throws IOException {
+        String text =
+                """
+                listeners=PLAINTEXT://:9092,SASL_PLAINTEXT://:9093
+                listener.name.sasl_plaintext.plain.sasl.jaas.config=M required user_ann="a secret";
+                super.users=User:ann
+                """;
+        ClusterSetup setup = setup("--config", file(text), "--user", "ben=secret=2", "--acls");
+
+        SaslConfig sasl = setup.sasl().orElseThrow();
+        assertThat(sasl.firstPort()).isEqualTo(9093);
+        assertThat(sasl.users().accepts("ann", "a secret")).isTrue();
+        assertThat(sasl.users().accepts("ben", "secret=2")).isTrue();
+        assertThat(setup.settings()).containsEntry("super.users", "User:ann;User:ANONYMOUS");
+        assertThat(setup.toString()).doesNotContain("secret");
+        assertThat(said).isEmpty();
+    }
+
+    @Test
+    void wrongOptionsForLoginsAreExplained() {
+        assertThatThrownBy(() -> setup("--user", "ann:secret"))
+                .hasMessage("--user needs a name and a password: NAME=PASSWORD");
+        assertThatThrownBy(() -> setup("--sasl", "19092")).hasMessageContaining("another port");
+        assertThatThrownBy(() -> setup("--sasl", "65535")).hasMessageContaining("highest port");
+        setup("--set", "authorizer.class.name=my.Own");
+        setup("--set", "authorizer.class.name=" + BrokerSettings.STANDARD_AUTHORIZER);
+        setup("--acls");
+        assertThat(said.toString())
+                .contains("no rights are checked", "may be refused", "none can log in");
     }
 }

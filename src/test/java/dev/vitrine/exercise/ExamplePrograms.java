@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /// The right and wrong programs in `src/test/programs`, ready to start. Those in Java are compiled
 /// once, and start with the quick compiler and a class data archive.
-final class ExamplePrograms {
+public final class ExamplePrograms {
     static final LessonLibrary EXERCISES =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH).exercises();
 
@@ -126,7 +126,7 @@ final class ExamplePrograms {
     }
 
     /// A Python that has both libraries.
-    static Optional<String> findPython() throws InterruptedException {
+    public static Optional<String> findPython() throws InterruptedException {
         for (String python : PYTHONS) {
             try {
                 Process probe =

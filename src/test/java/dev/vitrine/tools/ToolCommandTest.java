@@ -115,4 +115,21 @@ final class ToolCommandTest {
                     .hasMessageContaining("is not a broker of this cluster");
         }
     }
+
+    @Test
+    void theConsoleShowsNoPassword() {
+        assertThat(
+                        ToolCommand.parse(
+                                        "configs --add-config 'SCRAM-SHA-256=[password=a sesame]'"
+                                                + " --user ann")
+                                .shownText())
+                .contains("password=[hidden]]", "--user ann")
+                .doesNotContain("sesame");
+        assertThat(
+                        ToolCommand.parse(
+                                        "console-producer --command-property 'sasl.jaas.config=M"
+                                                + " user_a=sesame;'")
+                                .shownText())
+                .doesNotContain("sesame");
+    }
 }

@@ -13,10 +13,10 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
-/// What the requests about ACLs share.
 
 import java.util.stream.IntStream;
 
+/// What the requests about ACLs share.
 final class AclMessages {
     private AclMessages() {}
 

@@ -14,14 +14,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
-/// CreateAcls (KIP-140): adds ACLs to the metadata log.
-///
-/// - SECURITY_DISABLED without an authorizer; INVALID_REQUEST for each ACL that is not valid.
-/// - A type that only filters have, such as ANY, is UNKNOWN_SERVER_ERROR for all ACLs, as in Kafka.
 
 import java.util.List;
 import java.util.Objects;
 
+/// CreateAcls (KIP-140): adds ACLs to the metadata log.
+///
+/// - SECURITY_DISABLED without an authorizer; INVALID_REQUEST for each ACL that is not valid.
+/// - A type that only filters have, such as ANY, is UNKNOWN_SERVER_ERROR for all ACLs, as in Kafka.
 final class CreateAclsApi implements Handler {
     private final Controller controller;
 

@@ -7,15 +7,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-/// CreateDelegationToken (KIP-48): always an error. After a login, these come before
-// [SecurityApis#tokenError]:
-///
-/// - DELEGATION_TOKEN_AUTHORIZATION_FAILED for the token of another user, without the right to
-// create it (KIP-373).
-/// - INVALID_PRINCIPAL_TYPE for a renewer that is no user.
 
 import java.util.Objects;
 
+/// CreateDelegationToken (KIP-48): always an error. After a login, these come before
+/// [SecurityApis#tokenError]:
+///
+/// - DELEGATION_TOKEN_AUTHORIZATION_FAILED for the token of another user, without the right to
+///   create it (KIP-373).
+/// - INVALID_PRINCIPAL_TYPE for a renewer that is no user.
 final class CreateDelegationTokenApi implements Handler {
     private static final short REQUESTER_SINCE = 3;
 
@@ -37,14 +37,17 @@ final class CreateDelegationTokenApi implements Handler {
                 name.isEmpty()
                         ? call.principal()
                         : new KafkaPrincipal(request.ownerPrincipalType(), name);
+        Errors error = error(call, request, owner);
+        // In Kafka this error comes from the controller, which leaves the times at 0.
+        long noTime = error == Errors.DELEGATION_TOKEN_AUTH_DISABLED ? 0 : -1;
         CreateDelegationTokenResponseData answer =
                 new CreateDelegationTokenResponseData()
-                        .setErrorCode(error(call, request, owner).code())
+                        .setErrorCode(error.code())
                         .setPrincipalType(owner.getPrincipalType())
                         .setPrincipalName(owner.getName())
-                        .setIssueTimestampMs(-1)
-                        .setExpiryTimestampMs(-1)
-                        .setMaxTimestampMs(-1);
+                        .setIssueTimestampMs(noTime)
+                        .setExpiryTimestampMs(noTime)
+                        .setMaxTimestampMs(noTime);
         if (call.version() >= REQUESTER_SINCE) {
             answer.setTokenRequesterPrincipalType(call.principal().getPrincipalType())
                     .setTokenRequesterPrincipalName(call.principal().getName());

@@ -11,12 +11,12 @@ import org.apache.kafka.common.message.DeleteAclsResponseData;
 import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
 import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsMatchingAcl;
 import org.apache.kafka.common.protocol.ApiKeys;
-/// DeleteAcls (KIP-140): deletes the ACLs that match filters, and answers with them.
-///
-/// - SECURITY_DISABLED without an authorizer; INVALID_REQUEST for a filter with an unknown type.
 
 import java.util.List;
 
+/// DeleteAcls (KIP-140): deletes the ACLs that match filters, and answers with them.
+///
+/// - SECURITY_DISABLED without an authorizer; INVALID_REQUEST for a filter with an unknown type.
 final class DeleteAclsApi implements Handler {
     private final Controller controller;
 

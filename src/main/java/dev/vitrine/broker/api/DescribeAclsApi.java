@@ -13,16 +13,16 @@ import org.apache.kafka.common.message.DescribeAclsResponseData.DescribeAclsReso
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourcePattern;
-/// DescribeAcls (KIP-140): the ACLs that match a filter, by resource, as far as this node knows
-// them.
-///
-/// - SECURITY_DISABLED without an authorizer.
-/// - A filter with a type of 0 (unknown) counts as malformed: the connection is closed.
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+/// DescribeAcls (KIP-140): the ACLs that match a filter, by resource, as far as this node knows
+/// them.
+///
+/// - SECURITY_DISABLED without an authorizer.
+/// - A filter with a type of 0 (unknown) counts as malformed: the connection is closed.
 public final class DescribeAclsApi implements Handler {
     private final Settings settings;
     private final Acls acls;

@@ -16,11 +16,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
-/// Envelope (KIP-590): the controller handles a forwarded request with the rights of its client.
-///
-/// - NOT_CONTROLLER is an error of the envelope, so that the broker tries again. Only the active
-// controller opens one: the ACLs of another may be outdated.
-/// - INVALID_REQUEST for a request that brokers do not forward, or that is malformed.
 
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -29,6 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
+/// Envelope (KIP-590): the controller handles a forwarded request with the rights of its client.
+///
+/// - NOT_CONTROLLER is an error of the envelope, so that the broker tries again. Only the active
+///   controller opens one: the ACLs of another may be outdated.
+/// - INVALID_REQUEST for a request that brokers do not forward, or that is malformed.
 public final class EnvelopeApi implements Handler {
     private final Controller controller;
     private final Map<ApiKeys, Handler> handlers = new EnumMap<>(ApiKeys.class);

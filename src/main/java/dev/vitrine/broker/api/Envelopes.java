@@ -12,12 +12,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
-/// A client's request with its principal and host, on the way from a broker to the controller
-// (KIP-590).
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
+/// A client's request with its principal and host, on the way from a broker to the controller
+/// (KIP-590).
 final class Envelopes {
     static final short VERSION = 0;
 

@@ -1,11 +1,6 @@
 package dev.vitrine.broker.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// SaslAuthenticate (KIP-152): one message of a login.
-///
-/// - After SASL_AUTHENTICATION_FAILED the connection is closed.
-/// - From version 1 on the last answer says how long the login lasts (KIP-368).
-/// - ILLEGAL_SASL_STATE at a port without SASL, and after the login.
 
 import dev.vitrine.security.Login;
 import dev.vitrine.security.LoginStep;
@@ -17,6 +12,11 @@ import org.apache.kafka.common.protocol.Errors;
 
 import java.nio.ByteBuffer;
 
+/// SaslAuthenticate (KIP-152): one message of a login.
+///
+/// - After SASL_AUTHENTICATION_FAILED the connection is closed.
+/// - From version 1 on the last answer says how long the login lasts (KIP-368).
+/// - ILLEGAL_SASL_STATE at a port without SASL, and after the login.
 final class SaslAuthenticateApi implements Handler {
     @Override
     public ApiSupport support() {

@@ -2,10 +2,10 @@ package dev.vitrine.broker.api;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-/// The handlers for logins, users, ACLs and delegation tokens that a broker does not forward.
 
 import java.util.List;
 
+/// The handlers for logins, users, ACLs and delegation tokens that a broker does not forward.
 public final class SecurityApis {
     private SecurityApis() {}
 

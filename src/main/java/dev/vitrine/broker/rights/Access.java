@@ -5,7 +5,6 @@ import static org.apache.kafka.common.resource.ResourceType.CLUSTER;
 import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
-/// A request whose rights are being checked. After it is answered, further checks do nothing.
 
 import dev.vitrine.broker.api.ApiRequest;
 import dev.vitrine.controller.ClusterImage;
@@ -24,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+/// A request whose rights are being checked. After it is answered, further checks do nothing.
 record Access(ApiRequest call, ClusterImage image) {
     static final Errors NO_TOPIC = Errors.TOPIC_AUTHORIZATION_FAILED;
     static final Errors NO_GROUP = Errors.GROUP_AUTHORIZATION_FAILED;

@@ -8,7 +8,6 @@ import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
 import static org.apache.kafka.common.resource.ResourceType.CLUSTER;
 import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
-/// The rights for requests about the whole cluster, and about settings.
 
 import dev.vitrine.broker.api.AuthorizedOperations;
 import dev.vitrine.security.Acl;
@@ -29,6 +28,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 
+/// The rights for requests about the whole cluster, and about settings.
 final class ClusterRules {
     private ClusterRules() {}
 

@@ -5,7 +5,6 @@ import dev.vitrine.broker.api.DuplicateNames;
 
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
-/// The parts of a request that its handler does not get, such as topics or groups.
 
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+/// The parts of a request that its handler does not get, such as topics or groups.
 final class DeniedParts<P> {
     private final ApiRequest call;
 

@@ -16,12 +16,12 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
-/// Checks the rights of requests before their handlers get them. Nodes have all rights.
 
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+/// Checks the rights of requests before their handlers get them. Nodes have all rights.
 public final class Guards {
     private final int nodeId;
     private final ClusterImage image;

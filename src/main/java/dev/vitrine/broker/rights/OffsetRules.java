@@ -5,7 +5,6 @@ import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
 import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
-/// The rights for the committed offsets of a group: one on the group, and one on each topic.
 
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -28,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+/// The rights for the committed offsets of a group: one on the group, and one on each topic.
 final class OffsetRules {
     private static final short DENIED = Access.NO_TOPIC.code();
     private static final short GROUP_LIST_SINCE = 8;

@@ -2,8 +2,6 @@ package dev.vitrine.broker.rights;
 
 import static org.apache.kafka.common.acl.AclOperation.ALTER;
 import static org.apache.kafka.common.acl.AclOperation.CLUSTER_ACTION;
-/// A rule for each API of a listener. A rule answers a request that lacks a right, or takes out the
-// parts that do. The handler gets the rest.
 
 import dev.vitrine.broker.api.Handler;
 import dev.vitrine.env.Listener;
@@ -21,6 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+/// A rule for each API of a listener. A rule answers a request that lacks a right, or takes out the
+/// parts that do. The handler gets the rest.
 final class Rules {
     private final Map<ApiKeys, Consumer<Access>> byApi = new EnumMap<>(ApiKeys.class);
 

@@ -6,8 +6,6 @@ import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
 import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
-/// The rights for share groups (KIP-932). The handlers of ShareFetch and ShareAcknowledge check the
-// topics, because a session has more of them than the request.
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -35,6 +33,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+/// The rights for share groups (KIP-932). The handlers of ShareFetch and ShareAcknowledge check the
+/// topics, because a session has more of them than the request.
 final class ShareRules {
     private static final Errors DENIED = Access.NO_TOPIC;
 
@@ -138,7 +138,12 @@ final class ShareRules {
                 .answer(
                         AlterShareGroupOffsetsResponseData.class,
                         AlterShareGroupOffsetsResponseData::responses,
-                        ShareRules::notAltered);
+                        it ->
+                                notAltered(it)
+                                        .setTopicId(
+                                                access.image()
+                                                        .topicId(it.topicName())
+                                                        .orElse(Uuid.ZERO_UUID)));
     }
 
     private static AlterShareGroupOffsetsResponseTopic notAltered(
@@ -166,5 +171,9 @@ final class ShareRules {
                                         .setTopicName(it.topicName())
                                         .setErrorCode(DENIED.code())
                                         .setErrorMessage(DENIED.message()));
+        access.then(
+                DeleteShareGroupOffsetsResponseData.class,
+                answer ->
+                        answer.responses().removeIf(_ -> answer.errorCode() != Errors.NONE.code()));
     }
 }

@@ -8,7 +8,6 @@ import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
 import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
 import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
-/// The rights for requests about topics. Only the topics without the right fail.
 
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
@@ -45,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
+/// The rights for requests about topics. Only the topics without the right fail.
 final class TopicRules {
     private static final short DENIED = Access.NO_TOPIC.code();
 

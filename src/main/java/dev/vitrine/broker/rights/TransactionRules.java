@@ -9,7 +9,6 @@ import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
-/// The rights for producer ids and transactions (KIP-98).
 
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -33,6 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 import java.util.TreeSet;
 
+/// The rights for producer ids and transactions (KIP-98).
 final class TransactionRules {
     /// From this version on, only brokers send AddPartitionsToTxn.
     private static final short OF_BROKERS_SINCE = 4;
