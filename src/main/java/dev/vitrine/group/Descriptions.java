@@ -1,7 +1,6 @@
 package dev.vitrine.group;
 
 import dev.vitrine.group.membership.Membership;
-/// Describes groups for administrators.
 import dev.vitrine.group.request.DescribedConsumerGroup;
 import dev.vitrine.group.request.DescribedGroup;
 
@@ -10,6 +9,7 @@ import org.apache.kafka.common.protocol.Errors;
 import java.util.List;
 import java.util.function.Function;
 
+/// Describes groups for administrators.
 final class Descriptions {
     private Descriptions() {}
 

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// A share group (KIP-932). Several members may read one partition, so none has to revoke a
@@ -94,7 +93,7 @@ final class ShareGroup extends Membership implements Group {
 
     @Override
     protected boolean hasUnassigned(TopicCatalog catalog) {
-        SortedSet<PartitionId> assigned = new TreeSet<>();
+        TreeSet<PartitionId> assigned = new TreeSet<>();
         targets().values().forEach(assigned::addAll);
         return topics(catalog).stream()
                 .map(topic -> new PartitionId(topic.id(), assignable(topic) - 1))
