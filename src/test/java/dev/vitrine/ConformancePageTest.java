@@ -37,7 +37,9 @@ class ConformancePageTest {
                     "k848",
                     "transactions",
                     "admin",
-                    "quotas", "login", "rights");
+                    "quotas",
+                    "login",
+                    "rights");
 
     @Test
     void pageMatchesTheTables() throws IOException {

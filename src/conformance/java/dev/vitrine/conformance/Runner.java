@@ -287,7 +287,8 @@ final class Runner {
         private Wire wire(Step step) throws IOException {
             int broker = broker(step.to());
             String client = new Template(values).text(step.client());
-            String name = step.connection() + " of " + client + " to " + broker + " as " + step.user();
+            String name =
+                    step.connection() + " of " + client + " to " + broker + " as " + step.user();
             Wire known = wires.get(name);
             if (known != null && known.isUsable()) {
                 return known;
@@ -299,7 +300,7 @@ final class Runner {
                     step.user().isPresent()
                             ? Wire.toSaslPort(side.loginPort, step.user().get())
                             : new Wire(side.broker(broker));
-fresh.setClientId(client);
+            fresh.setClientId(client);
             wires.put(name, fresh);
             return fresh;
         }

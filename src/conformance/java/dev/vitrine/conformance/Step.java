@@ -94,7 +94,7 @@ record Step(JsonNode said) {
 
     String client() {
         return said.path("client").asText(Wire.CLIENT_ID);
-}
+    }
 
     Optional<String> user() {
         return Optional.ofNullable(said.get("as")).map(JsonNode::asText);

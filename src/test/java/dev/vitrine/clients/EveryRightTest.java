@@ -1,8 +1,5 @@
 package dev.vitrine.clients;
 
-import org.apache.kafka.clients.admin.Admin;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.Event;
@@ -11,6 +8,7 @@ import dev.vitrine.wire.ErrorCodes;
 import dev.vitrine.wire.Filling;
 import dev.vitrine.wire.Frames;
 
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -93,7 +91,12 @@ class EveryRightTest {
         secured = new SecuredCluster(ClusterConfig.ofBrokers(1), Map.of(), "ann");
         secured.kafka.createTopic(TOPIC, 1, 1);
         topicId = secured.kafka.describe(TOPIC).topicId();
-        var partition = new TopicPartition(TOPIC, 0); Admin admin = secured.kafka.admin; admin.alterConsumerGroupOffsets("kitchen", Map.of(partition, new OffsetAndMetadata(0))).all().get(); admin.alterShareGroupOffsets("idle", Map.of(partition, 0L)).all().get();
+        var partition = new TopicPartition(TOPIC, 0);
+        Admin admin = secured.kafka.admin;
+        admin.alterConsumerGroupOffsets("kitchen", Map.of(partition, new OffsetAndMetadata(0)))
+                .all()
+                .get();
+        admin.alterShareGroupOffsets("idle", Map.of(partition, 0L)).all().get();
     }
 
     @AfterAll
@@ -291,9 +294,14 @@ class EveryRightTest {
         }
 
         /// The offsets of a share group can change only while it has no members.
-private String group() { if (api.name.endsWith("ShareGroupOffsets")) { return "idle"; } return api.name.contains("Share") ? "cooks" : "kitchen"; }
+        private String group() {
+            if (api.name.endsWith("ShareGroupOffsets")) {
+                return "idle";
+            }
+            return api.name.contains("Share") ? "cooks" : "kitchen";
+        }
 
-@Override
+        @Override
         protected boolean isNull() {
             return false;
         }
@@ -325,8 +333,7 @@ private String group() { if (api.name.endsWith("ShareGroupOffsets")) { return "i
                         api == ApiKeys.METADATA || api == ApiKeys.DELETE_TOPICS
                                 ? Uuid.ZERO_UUID
                                 : topicId;
-                case "STRING" ->
-                        field.equals("group_id") ? group() : TOPIC;
+                case "STRING" -> field.equals("group_id") ? group() : TOPIC;
                 case "BYTES" -> ByteBuffer.allocate(0);
                 case "RECORDS" -> MemoryRecords.EMPTY;
                 default -> throw new IllegalArgumentException(type);
