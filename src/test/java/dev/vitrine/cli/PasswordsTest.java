@@ -8,6 +8,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vitrine.Main;
 import dev.vitrine.exercise.ExamplePrograms;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.web.Browser;
 import dev.vitrine.wire.Frames;
 
 import org.apache.kafka.clients.admin.Admin;
@@ -222,7 +224,7 @@ class PasswordsTest {
         }
     }
 
-    /// What the programs have printed, the export, and the recording with the bytes that the view
+    /// What the programs have printed, the exports, and the recording with the bytes that the view
     /// of the wire shows.
     private static String outputs() throws IOException {
         Path run = folder.resolve("run.vitrine");
@@ -237,8 +239,22 @@ class PasswordsTest {
                                 "--events",
                                 export.toString()))
                 .isZero();
+        Path page = folder.resolve("run.html");
+        Fx.on(() -> true);
+        assertThat(
+                        VitrineCommand.run(
+                                nowhere,
+                                nowhere,
+                                "export",
+                                run.toString(),
+                                "--html",
+                                page.toString()))
+                .isZero();
         StringBuilder all =
-                new StringBuilder(PRINTED).append(served.errors()).append(Files.readString(export));
+                new StringBuilder(PRINTED)
+                        .append(served.errors())
+                        .append(Files.readString(export))
+                        .append(Browser.unpacked(page));
         try (var in = new GZIPInputStream(Files.newInputStream(run))) {
             String lines = new String(in.readAllBytes(), ISO_8859_1);
             all.append(lines);
