@@ -260,9 +260,9 @@ public sealed interface Reason {
 
     /// A frame claims a length that is not allowed.
     record FrameLengthInvalid(int bytes, int bytesMax) implements Reason {
-        /// Whether the length has the two bytes with which a TLS handshake begins.
+        /// Whether the length has the two bytes with which a TLS handshake or alert begins.
         public boolean beginsTls() {
-            return bytes >>> Short.SIZE == 0x1603;
+            return bytes >>> Short.SIZE == 0x1603 || bytes >>> Short.SIZE == 0x1503;
         }
     }
 

@@ -138,11 +138,12 @@ final class ConfigChanges implements Handler {
             if (type == null || (type == ResourceType.BROKER_LOGGER && replaceAll)) {
                 throw rejected("Unknown resource type " + resource.typeId());
             }
+            boolean isOfBroker = type == ResourceType.BROKER || type == ResourceType.BROKER_LOGGER;
+            if (isOfBroker && !rights.checkOnCluster(AclOperation.ALTER_CONFIGS)) {
+                return new Outcome(Errors.CLUSTER_AUTHORIZATION_FAILED, null);
+            }
             switch (type) {
                 case BROKER_LOGGER -> {
-                    if (!rights.checkOnCluster(AclOperation.ALTER_CONFIGS)) {
-                        return new Outcome(Errors.CLUSTER_AUTHORIZATION_FAILED, null);
-                    }
                     checkLoggers(resource);
                     return Outcome.DONE;
                 }

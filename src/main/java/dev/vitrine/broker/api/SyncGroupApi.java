@@ -33,8 +33,7 @@ public final class SyncGroupApi implements Handler {
     @Override
     public void handle(ApiRequest call) {
         SyncGroupRequestData request = call.body(SyncGroupRequestData.class);
-        boolean namesProtocol = request.protocolType() != null && request.protocolName() != null;
-        if (call.version() >= PROTOCOL_SINCE && !namesProtocol) {
+        if (lacksProtocol(request, call.version())) {
             call.reply(
                     new SyncGroupResponseData()
                             .setErrorCode(Errors.INCONSISTENT_GROUP_PROTOCOL.code()));
@@ -61,5 +60,10 @@ public final class SyncGroupApi implements Handler {
                                         .setProtocolType(result.protocolType())
                                         .setProtocolName(result.protocolName())
                                         .setAssignment(result.assignment().get())));
+    }
+
+    public static boolean lacksProtocol(SyncGroupRequestData request, short version) {
+        return version >= PROTOCOL_SINCE
+                && (request.protocolType() == null || request.protocolName() == null);
     }
 }

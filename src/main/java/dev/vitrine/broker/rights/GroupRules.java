@@ -9,6 +9,8 @@ import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 
+import dev.vitrine.broker.api.SyncGroupApi;
+
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
@@ -50,7 +52,7 @@ final class GroupRules {
     static void addTo(Rules rules) {
         rules.add(FindCoordinatorRequestData::new, GroupRules::find);
         rules.need(READ, GROUP, JoinGroupRequestData::new, JoinGroupRequestData::groupId);
-        rules.need(READ, GROUP, SyncGroupRequestData::new, SyncGroupRequestData::groupId);
+        rules.add(SyncGroupRequestData::new, GroupRules::sync);
         rules.need(READ, GROUP, HeartbeatRequestData::new, HeartbeatRequestData::groupId);
         rules.need(READ, GROUP, LeaveGroupRequestData::new, LeaveGroupRequestData::groupId);
         rules.add(
@@ -82,6 +84,13 @@ final class GroupRules {
                                             .setNodeId(-1)
                                             .setPort(-1)
                                             .setErrorCode(Access.errorOf(type).code()));
+        }
+    }
+
+    /// As in Kafka, a missing protocol is the first error. The handler answers it.
+    private static void sync(Access access, SyncGroupRequestData request) {
+        if (!SyncGroupApi.lacksProtocol(request, access.call().version())) {
+            access.need(READ, GROUP, request.groupId());
         }
     }
 

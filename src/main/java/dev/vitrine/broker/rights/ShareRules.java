@@ -16,10 +16,12 @@ import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterS
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.DeleteShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
@@ -27,10 +29,14 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DeleteShareGroupStateResponse;
+import org.apache.kafka.common.requests.InitializeShareGroupStateResponse;
 
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The rights for share groups (KIP-932). The handlers of ShareFetch and ShareAcknowledge check the
@@ -55,13 +61,34 @@ final class ShareRules {
         rules.add(DescribeShareGroupOffsetsRequestData::new, ShareRules::describeOffsets);
         rules.add(AlterShareGroupOffsetsRequestData::new, ShareRules::alterOffsets);
         rules.add(DeleteShareGroupOffsetsRequestData::new, ShareRules::deleteOffsets);
+        rules.add(
+                InitializeShareGroupStateRequestData::new,
+                (access, it) ->
+                        needForState(
+                                access,
+                                error ->
+                                        InitializeShareGroupStateResponse.toGlobalErrorResponse(
+                                                it, error)));
+        rules.add(
+                DeleteShareGroupStateRequestData::new,
+                (access, it) ->
+                        needForState(
+                                access,
+                                error ->
+                                        DeleteShareGroupStateResponse.toGlobalErrorResponse(
+                                                it, error)));
         rules.needOnCluster(
                 CLUSTER_ACTION,
-                ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
                 ApiKeys.READ_SHARE_GROUP_STATE,
                 ApiKeys.WRITE_SHARE_GROUP_STATE,
-                ApiKeys.DELETE_SHARE_GROUP_STATE,
                 ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY);
+    }
+
+    /// For the two answers whose usual error response has no message.
+    private static void needForState(Access access, Function<Errors, ApiMessage> answer) {
+        if (!access.rights().checkOnCluster(CLUSTER_ACTION)) {
+            access.call().reply(answer.apply(Errors.CLUSTER_AUTHORIZATION_FAILED));
+        }
     }
 
     private static void describe(Access access, ShareGroupDescribeRequestData request) {
