@@ -13,7 +13,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -41,7 +40,7 @@ public final class DeleteShareGroupOffsetsApi implements Handler {
                     answer(request, ShareOffsetsResult.rejected(Errors.UNSUPPORTED_VERSION, null)));
             return;
         }
-        SortedSet<Uuid> topics = new TreeSet<>();
+        TreeSet<Uuid> topics = new TreeSet<>();
         request.topics()
                 .forEach(topic ->
                         metadata.image().topicId(topic.topicName()).ifPresent(topics::add));

@@ -103,7 +103,7 @@ public final class DescribeTopicPartitionsApi implements Handler {
                         .filter(name ->
                                 !rights.check(AclOperation.DESCRIBE, ResourceType.TOPIC, name))
                         .toList();
-        denied.forEach(names::remove);
+        denied.forEach(name -> names.remove(name));
         DescribeTopicPartitionsResponseData body = page(request, names);
         for (DescribeTopicPartitionsResponseTopic topic : body.topics()) {
             topic.setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(rights, topic.name()));

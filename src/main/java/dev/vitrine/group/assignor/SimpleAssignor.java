@@ -61,7 +61,7 @@ public final class SimpleAssignor implements Assignor {
         missing.forEach((id, count) ->
                 shares.values().stream()
                         .filter(share -> !share.contains(id))
-                        .sorted(Comparator.comparingInt(SortedSet::size))
+                        .sorted(Comparator.comparingInt(Collection::size))
                         .limit(count)
                         .toList()
                         .forEach(share -> share.add(id)));

@@ -45,7 +45,7 @@ final class ShareFetchLoop {
     private final int node;
     private final RandomGenerator random;
     private final Map<TopicPartition, List<Decided>> decided = new TreeMap<>();
-    private final SortedSet<TopicPartition> inSession = new TreeSet<>();
+    private final TreeSet<TopicPartition> inSession = new TreeSet<>();
     private int epoch;
     private long nextMs;
 
