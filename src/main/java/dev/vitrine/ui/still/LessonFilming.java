@@ -4,6 +4,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Guidance;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
@@ -43,6 +44,7 @@ public class LessonFilming extends StillLesson {
     private static final int READ_MS = 5_000;
 
     private final Player player;
+    private final LessonLibrary library;
     private final LessonRecording left;
     private final LessonRecording right;
     private final LessonPage page;
@@ -71,6 +73,7 @@ public class LessonFilming extends StillLesson {
             LessonRecording right) {
         super(next, player, feed, library, LAPTOP);
         this.player = player;
+        this.library = library;
         this.left = left;
         this.right = right;
         this.page = new LessonPage(player.lesson(), window().model());
@@ -100,6 +103,11 @@ public class LessonFilming extends StillLesson {
     @Override
     public void onStep(String number, Step begun) {
         step = number;
+        page.setLessonToRepeat(
+                library.find(begun.guidance().repeat())
+                        .map(library::read)
+                        .map(Lesson::title)
+                        .orElse(""));
         super.onStep(number, begun);
     }
 

@@ -49,7 +49,8 @@ record LessonData(
 
     /// @param choices empty if the answer is a number
     /// @param because the right answer as text
-    record Asked(String text, List<Choice> choices, String right, String because) {}
+    /// @param advice what to do after a wrong answer; may be empty
+    record Asked(String text, List<Choice> choices, String right, String because, String advice) {}
 
     /// @param number as in the file with a student's answers
     record Choice(String value, String text, long number) {}

@@ -51,6 +51,7 @@ public final class LessonPage {
     private final List<Shot> shots = new ArrayList<>();
     private int equalFrames;
     private String desk = "";
+    private String advice = "";
 
     public LessonPage(Lesson lesson, LessonModel model) {
         this.lesson = lesson;
@@ -72,6 +73,11 @@ public final class LessonPage {
     /// @param outputs of its commands, by the texts of their buttons
     public void setDesk(Snapshot snapshot, Map<String, List<CommandOutput>> outputs) {
         desk = StepText.desk(snapshot, outputs);
+    }
+
+    /// @param title of the lesson that teaches the answer to this step's question; empty for none
+    public void setLessonToRepeat(String title) {
+        advice = title.isEmpty() ? "" : say("Repeat “%s”", title);
     }
 
     /// What the last page proposes to try; may be empty.
@@ -144,7 +150,8 @@ public final class LessonPage {
                         asked.text(),
                         choices,
                         Objects.toString(asked.right(), ""),
-                        asked.because()));
+                        asked.because(),
+                        advice));
     }
 
     private View view(Supplier<Drawing> stage) {

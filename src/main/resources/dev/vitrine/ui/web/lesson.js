@@ -267,8 +267,10 @@ export class Lesson {
     const { said, right } = byId('missed').dataset
     byId('score').hidden = answers.length === 0
     byId('score').textContent = filled(this.#score, answers.length - missed.length)
-    byId('missed').replaceChildren(...missed.map(each =>
-      element('li', [each.question, filled(said, each.answer), filled(right, this.data.questions[each.step].because)].join('\n'))))
+    byId('missed').replaceChildren(...missed.map(each => {
+      const { because, advice } = this.data.questions[each.step]
+      return element('li', [each.question, filled(said, each.answer), filled(right, because), advice].join('\n'))
+    }))
     if (this.data.counts) this.work.finish(this.data.id)
   }
 }

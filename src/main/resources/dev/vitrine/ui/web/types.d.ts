@@ -21,7 +21,7 @@ interface Moment {
 
 interface Choice { value: string, text: string, number: number }
 
-interface Asked { text: string, choices: Choice[], right: string, because: string }
+interface Asked { text: string, choices: Choice[], right: string, because: string, advice: string }
 
 interface LessonData { id: string, caseNumber: number, counts: boolean, moments: Moment[], questions: Record<string, Asked> }
 
