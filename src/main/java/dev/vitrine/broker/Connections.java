@@ -11,6 +11,7 @@ import dev.vitrine.env.Peer;
 import dev.vitrine.env.PortKind;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.security.Authorizer;
 import dev.vitrine.security.LoginRules;
 import dev.vitrine.security.PlainUsers;
 import dev.vitrine.security.ScramUsers;
@@ -241,7 +242,10 @@ final class Connections implements ApiRequest.Answer {
     private void name(long id, Connection connection, @Nullable String clientId, String software) {
         connection.named = true;
         connection.clientId = clientId == null ? "" : clientId;
-        if (connection.peer.port() == PortKind.NODES) {
+        // A node may have closed its socket already. Only where rights count is it a client then.
+        PortKind port = connection.peer.port();
+        if (port == PortKind.NODES
+                || (port == PortKind.NODES_UNVERIFIED && !Authorizer.isOn(config.settings()))) {
             connection.fromNode = Rpc.Peers.nodeOf(connection.clientId);
         }
         events.accept(

@@ -8,13 +8,16 @@ import dev.vitrine.security.PlainUsers;
 
 import org.jspecify.annotations.Nullable;
 
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The options for logins and rights. No message repeats a password.
 final class LoginOptions {
@@ -104,5 +107,14 @@ final class LoginOptions {
             warn.accept(
                     "all clients are super users, because none can log in; add --user or --sasl");
         }
+    }
+
+    /// The message for a wrong command line.
+    static String withoutPassword(ParameterException error, String... words) {
+        boolean hasUser = Stream.of(words).anyMatch(word -> word.startsWith("--user"));
+        return hasUser && error instanceof CommandLine.UnmatchedArgumentException
+                ? "one argument is unknown, and is not shown because it may be a password; write"
+                        + " --user NAME=PASSWORD for each user"
+                : String.valueOf(error.getMessage());
     }
 }

@@ -159,7 +159,7 @@ public final class VitrineCommand implements Callable<Integer> {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionStrategy(VitrineCommand::execute)
                 .setParameterExceptionHandler((error, ignored) -> {
-                    err.println(sentence(error.getMessage()));
+                    err.println(sentence(LoginOptions.withoutPassword(error, args)));
                     return ExitCodes.REJECTED;
                 })
                 .setExecutionExceptionHandler((failure, ignored, result) -> report(failure, err))

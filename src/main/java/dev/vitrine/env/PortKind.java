@@ -9,5 +9,7 @@ public enum PortKind {
     /// Clients that log in.
     SASL,
     /// The other nodes: a controller's port, and a broker's port for other brokers.
-    NODES
+    NODES,
+    /// The same ports, from a socket that no node has open.
+    NODES_UNVERIFIED
 }

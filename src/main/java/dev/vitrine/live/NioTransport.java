@@ -4,6 +4,7 @@ import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.config.Settings;
 import dev.vitrine.env.Listener;
 import dev.vitrine.env.Peer;
+import dev.vitrine.env.PortKind;
 import dev.vitrine.env.Transport;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
@@ -306,12 +307,17 @@ final class NioTransport implements Transport {
                 Sockets.prepare(channel);
                 InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
                 String host = remote.getAddress().getHostAddress();
+                LinkEnd from = network.endAt(remote);
+                PortKind port =
+                        at.port() == PortKind.NODES && from.isClient()
+                                ? PortKind.NODES_UNVERIFIED
+                                : at.port();
                 Connection connection =
                         register(
                                 network.nextConnection(),
                                 new Peer.Inbound(
-                                        at.listener(), host + ":" + remote.getPort(), at.port()),
-                                network.endAt(remote),
+                                        at.listener(), host + ":" + remote.getPort(), port),
+                                from,
                                 channel,
                                 0);
                 open(connection);

@@ -80,7 +80,7 @@ public enum Tool {
     }
 
     /// Whether it prints records until it is stopped.
-    boolean isConsumer() {
+    public boolean isConsumer() {
         return this == CONSOLE_CONSUMER || this == CONSOLE_SHARE_CONSUMER;
     }
 

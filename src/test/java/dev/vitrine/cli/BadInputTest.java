@@ -88,6 +88,7 @@ class BadInputTest {
                     serve --set principal.builder.class=a.B  | Class a.B could not be found.
                     serve --data=                            | --data needs the name of a folder
                     export                                   | '--events=FILE'
+                    serve --user ann secret                  | may be a password
                     export nothing --events out              | there is no file nothing.
                     export pom.xml --events out              | pom.xml is corrupt, or not a Vitrine recording
                     serve --record pom.xml                   | pom.xml already exists. Choose another file name

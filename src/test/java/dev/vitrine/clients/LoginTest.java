@@ -19,6 +19,7 @@ import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
@@ -187,6 +188,18 @@ class LoginTest {
                 .filteredOn(it -> it.clientId().equals("vitrine-node-9"))
                 .singleElement()
                 .returns(Event.OUTSIDE, Event.ClientConnected::fromNode);
+    }
+
+    @Test
+    void theClientIdOfANodeMakesNoNodeAtAControllerEither() throws IOException {
+        try (RawClient client =
+                new RawClient(secured.kafka.cluster.nodes().getFirst().controllerPort())) {
+            ask(client, 0, new ApiVersionsRequestData());
+        }
+        assertThat(secured.take(Event.ClientConnected.class))
+                .filteredOn(it -> it.clientId().equals("vitrine-node-9"))
+                .extracting(Event.ClientConnected::fromNode)
+                .containsOnly(Event.OUTSIDE);
     }
 
     @Test

@@ -67,7 +67,7 @@ public final class ApiRequest {
     /// Whether it comes from the application itself, for example from the audit of a lesson. Those
     /// clients are not shown, so they get no chosen errors and have no quotas.
     public boolean isOfObserver() {
-        return clientId().startsWith("vitrine.");
+        return caller.login() == null && clientId().startsWith("vitrine.");
     }
 
     /// The client's host as in group descriptions, `/127.0.0.1`.

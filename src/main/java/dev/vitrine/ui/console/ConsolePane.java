@@ -331,7 +331,7 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         OutputLines.Taken said = now.process.output().take();
         // A tool may repeat an argument that it rejects. Records are shown as they are.
         List<String> lines =
-                now.tool == Tool.CONSOLE_CONSUMER
+                now.tool.isConsumer()
                         ? said.lines()
                         : said.lines().stream().map(Secrets::hiddenIn).toList();
         output.add(ConsoleLine.output(now.reader, said.dropped(), lines));
