@@ -258,7 +258,9 @@ final class DiagnosticsLiveTest {
     @Test
     void aSlowFollowerGoesBackToTheCutByWayOfTheLagTime() throws Exception {
         createOrders(3, Map.of());
-        workload.startProducer(ProducerPlan.of("checkout", "orders").withRecordsPerSecond(50));
+        var checkout =
+                workload.startProducer(
+                        ProducerPlan.of("checkout", "orders").withRecordsPerSecond(50));
         await("orders", now -> now.partition("orders", 2) != null && isWhole(now));
         int controller = snapshot.controller().node();
         int partition = 0;
@@ -269,6 +271,9 @@ final class DiagnosticsLiveTest {
         int leader = snapshot.partition("orders", index).leader();
         int follower = 6 - controller - leader;
         cluster.apply(Fault.parse("cut " + leader + " " + follower)).join();
+        // Records without a key may avoid a partition for long, and a follower that lacks nothing
+        // stays in sync.
+        checkout.send(1, index);
         CauseChain why =
                 awaitWhy(
                         "the follower is out of sync",
