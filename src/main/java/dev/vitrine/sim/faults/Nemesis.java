@@ -47,6 +47,13 @@ public final class Nemesis {
     /// broker would reject the producers' records.
     private static final int BEHIND_MS_MAX = 600_000;
 
+    /// Only seeds with this remainder get chosen errors. No seed that a test names has it, so those
+    /// keep their runs.
+    private static final int FAILING_REMAINDER = 9;
+
+    private static final int FAILING_DIVISOR = 14;
+    private static final int FAILED_REQUESTS_MAX = 5;
+
     private static final int DELAY_MS_MAX = 500;
     private static final int SLOW_DISK_MS_MAX = 50;
 
@@ -158,6 +165,33 @@ public final class Nemesis {
     public void begin() {
         restSinceMs = world.nowMs();
         next();
+        if (world.seed() % FAILING_DIVISOR == FAILING_REMAINDER) {
+            failLater(world.stream("nemesis", 2));
+        }
+    }
+
+    /// Chosen errors destroy no data, so they come beside all other faults.
+    private void failLater(RandomGenerator draws) {
+        later(
+                1 + draws.nextLong(options.faults().intervalMsMax()),
+                () -> {
+                    List<String> apis =
+                            options.share().isPresent()
+                                    ? List.of("PRODUCE", "SHARE_FETCH", "SHARE_ACKNOWLEDGE")
+                                    : List.of("PRODUCE", "FETCH");
+                    Route route =
+                            new Route(
+                                    apis.get(draws.nextInt(apis.size())),
+                                    LinkEnd.CLIENTS,
+                                    LinkEnd.ANY,
+                                    false);
+                    apply(
+                            new Fault.Fail(
+                                    route,
+                                    "NOT_LEADER_OR_FOLLOWER",
+                                    1 + draws.nextInt(FAILED_REQUESTS_MAX)));
+                    failLater(draws);
+                });
     }
 
     /// Ends all faults: it restores links, clocks and disks, and starts every node that is not

@@ -43,9 +43,8 @@ public record Options(
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 
-    /// The faults that are drawn. The others end faults, are for held frames, or test only the
-    /// client: a chosen error keeps the request from the engine. Their order determines what a seed
-    /// draws.
+    /// The faults that are drawn. The others end faults, are for held frames, or have draws of
+    /// their own, like chosen errors. Their order determines what a seed draws.
     static final List<FaultVerb> VERBS =
             List.of(
                     FaultVerb.KILL,

@@ -108,6 +108,10 @@ public final class World {
         return Seeds.stream(seed, part, instance);
     }
 
+    public long seed() {
+        return seed;
+    }
+
     /// Virtual milliseconds since the epoch.
     public long nowMs() {
         return BEGINNING_MS + nowMicros / 1_000;
