@@ -27,7 +27,7 @@ final class ThrottlingFold implements Copyable {
     /// between them.
     private static final long BETWEEN_PAUSES_MS = 500;
 
-    /// No event tells that a follower may copy again. Its events just end.
+    /// There is no event for the end of a throttle. The throttle events only stop.
     private static final long FOLLOWER_KEPT_MS = 2_500;
 
     /// A client's throttle is a new change only after this time without one.

@@ -46,7 +46,7 @@ public final class RunPage {
     /// How long the line on what just happened stays.
     private static final long NEWS_MS = 5_000;
 
-    /// The picture is put into words once in so many frames.
+    /// The number of frames between two descriptions for screen readers.
     private static final int WORDS_EVERY = 25;
 
     /// @param inWords null if an earlier frame has them
