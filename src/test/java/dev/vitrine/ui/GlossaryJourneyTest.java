@@ -28,6 +28,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /// A student looks up terms: in the text of a lesson, in the list of lessons, and while exploring.
 @Tag("slow")
@@ -55,11 +57,60 @@ final class GlossaryJourneyTest {
             open.robot.type(KeyCode.ESCAPE);
             Await.until("no glossary", () -> !glossary.isVisible() && strip.isFocused());
             open.robot.type(KeyCode.TAB);
-            Await.until("the focus on the term", link::isFocused);
+            Await.until("the focus on the term", () -> link.getId().equals(focusedId(open)));
             open.robot.type(KeyCode.SPACE);
             String spoken = LESSONS.in(language).glossary().name(term) + ": " + meaning;
             Await.until("the entry, read aloud", () -> spoken.equals(spoken(open)));
         }
+    }
+
+    @Test
+    void termKeepsTheFocusWhileTheLessonWaitsForSomethingElse() {
+        atTheFirstStep(open -> {
+            Node link = part(open, "#lesson-strip").lookup(".v-term");
+            link.requestFocus();
+
+            open.window().lesson().waitsForProperty().set("the next order");
+            assertThat(focusedId(open)).isEqualTo(link.getId());
+
+            var narration = open.window().lesson().narrationProperty();
+            narration.set(narration.get() + " Space continues at a new sentence.");
+            assertThat(focusedId(open)).isEqualTo("lesson-strip");
+        });
+    }
+
+    @Test
+    void entryKeepsTheFocusWhenTheLessonExplainsMoreTerms() {
+        atTheFirstStep(open -> {
+            GlossaryPanel glossary = open.window().layout().view().glossary();
+            glossary.show(Term.BROKER);
+            glossary.applyCss();
+            glossary.lookup("#word-BROKER").requestFocus();
+
+            open.window().lesson().termsProperty().set(Set.of(Term.values()));
+
+            assertThat(glossary.lookup("#word-BROKER"))
+                    .isSameAs(open.window().scene().getFocusOwner());
+        });
+    }
+
+    /// Runs a check on the JavaFX thread, while the lesson waits for the student.
+    private static void atTheFirstStep(Consumer<OpenWindow> check) {
+        Path file = LESSONS.find("kill-the-leader").orElseThrow();
+        StartOptions start = new StartOptions(3, 0, file, null, 1, null, null, false, null);
+        try (OpenWindow open = OpenWindow.with(start, LESSONS)) {
+            LessonModel lesson = open.window().lesson();
+            Await.until("the first step", () -> lesson.promptProperty().get() != Prompt.NONE);
+            Fx.on(() -> {
+                check.accept(open);
+                return true;
+            });
+        }
+    }
+
+    private static @Nullable String focusedId(OpenWindow open) {
+        Node owner = open.window().scene().getFocusOwner();
+        return owner == null ? null : owner.getId();
     }
 
     @Test

@@ -212,7 +212,7 @@ public final class GlossaryPanel extends VBox {
         if (rows.isEmpty()) {
             rows.add(PanelParts.text(say("The glossary does not have this word."), Styles.MUTED));
         }
-        column.getChildren().setAll(rows);
+        KeptFocus.onAny(column, rows);
     }
 
     /// @param next the term that is expanded when the row is pressed; null for none

@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.glossary.KeptFocus;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.model.ChallengeModel.Result;
@@ -99,7 +100,7 @@ final class ChallengeStrip extends Strip {
                             "hint-text",
                             linked));
         }
-        text.getChildren().setAll(parts);
+        KeptFocus.onTerm(text, parts);
         arrangeButtons(state);
         setAccessibleText(spoken(parts));
     }

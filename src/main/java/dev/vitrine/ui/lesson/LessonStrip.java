@@ -7,6 +7,7 @@ import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.player.Turn;
 import dev.vitrine.ui.console.StepOutput;
 import dev.vitrine.ui.glossary.GlossaryPanel;
+import dev.vitrine.ui.glossary.KeptFocus;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
@@ -174,7 +175,8 @@ final class LessonStrip extends Strip {
         shown = now;
         boolean hadFocus = getScene() != null && isPart(getScene().getFocusOwner());
         Welcome welcome = model.welcomeProperty().get();
-        text.getChildren().setAll(welcome == null ? parts(asked, turn) : parts(welcome, turn));
+        boolean isOnTerm =
+                KeptFocus.onTerm(text, welcome == null ? parts(asked, turn) : parts(welcome, turn));
         last.getChildren().setAll(welcome == null ? lastPart(asked, turn) : List.of());
         PanelParts.show(last, !last.getChildren().isEmpty());
         if (isNewQuestion && asked.choices().isEmpty()) {
@@ -183,7 +185,7 @@ final class LessonStrip extends Strip {
             if (!isNarrow || hadFocus) {
                 number.requestFocus();
             }
-        } else if (hadFocus) {
+        } else if (hadFocus && !isOnTerm) {
             // Otherwise the focus would move to some other button, and Space would press that.
             requestFocus();
         }
