@@ -248,9 +248,6 @@ public record ClusterConfig(
         if (port < 0 || port > PORT_MAX) {
             throw new ClusterException("the SASL listener needs a port from 0 to " + PORT_MAX);
         }
-        if (port != 0 && (port == basePort || port == secondPortOf(1))) {
-            throw new ClusterException("the SASL listener needs another port than " + port);
-        }
         if (LoginRules.mechanisms(checked).isEmpty()) {
             throw new ClusterException(
                     "sasl.enabled.mechanisms needs one of "
@@ -258,6 +255,25 @@ public record ClusterConfig(
         }
         portOf(roles.size());
         portAfter(port, roles.size());
+        if (port != 0) {
+            IntStream.rangeClosed(1, roles.size())
+                    .forEach(id -> checkUnused(port, portAfter(port, id)));
+        }
+    }
+
+    private void checkUnused(int firstSaslPort, int port) {
+        for (int id = 1; id <= roles.size(); id++) {
+            if (port == portOf(id) || port == secondPortOf(id)) {
+                throw new ClusterException(
+                        "the SASL listener needs another port than "
+                                + firstSaslPort
+                                + ": broker "
+                                + id
+                                + " has port "
+                                + port
+                                + " already");
+            }
+        }
     }
 
     /// The port of a node's broker; 0 when the system chooses.
