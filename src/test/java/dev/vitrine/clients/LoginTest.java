@@ -17,6 +17,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -111,6 +112,17 @@ class LoginTest {
         }
         assertThat(secured.take(Event.LoginFailed.class))
                 .anyMatch(it -> it.user().equals(named) && it.why().toString().startsWith(why));
+    }
+
+    @Test
+    void aChosenErrorReachesAClientThatHasLoggedIn() throws Exception {
+        secured.kafka.cluster.apply(Fault.parse("fail PRODUCE ann->any POLICY_VIOLATION 1")).get();
+        var order = new ProducerRecord<>("orders", "a", "b");
+        try (var producer = secured.kafka.producer(secured.as("ann", "PLAIN", PASSWORD))) {
+            assertThatThrownBy(() -> producer.send(order).get())
+                    .hasCauseInstanceOf(PolicyViolationException.class);
+            assertThat(producer.send(order).get().hasOffset()).isTrue();
+        }
     }
 
     @Test

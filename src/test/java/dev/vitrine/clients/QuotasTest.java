@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.QuotaEntity;
+import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.workload.Administrator;
 import dev.vitrine.workload.Administrator.Owner;
@@ -77,6 +78,41 @@ final class QuotasTest {
                                 "broker 1 throttles client shop: it exceeds the quota"
                                         + " producer_byte_rate=6500 of client-id=shop");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shop", "vitrine.shop"})
+    void theQuotaOfAUserHoldsWithAnyClientIdAndForNobodyElse(String clientId) throws Exception {
+        try (var secured =
+                        new SecuredCluster(
+                                ClusterConfig.ofBrokers(1),
+                                Map.of("super.users", "User:ANONYMOUS;User:ann;User:ben"),
+                                "ann",
+                                "ben");
+                Workload workload = secured.kafka.workload()) {
+            secured.kafka.createTopic("orders", 1, 1);
+            Owner ann = new Owner.Clients(new QuotaEntity("ann", null, null));
+            workload.administrator().set(ann, "producer_byte_rate", "1000");
+            secured.kafka.heardEverywhere();
+
+            assertThat(pauseMs(secured, "ann", clientId)).isPositive();
+            assertThat(pauseMs(secured, "ben", clientId)).isZero();
+        }
+    }
+
+    /// How long the broker tells a user to pause after one large record.
+    private static double pauseMs(SecuredCluster secured, String user, String clientId)
+            throws Exception {
+        Object[] settings =
+                secured.as(user, "PLAIN", SecuredCluster.PASSWORD, "client.id", clientId);
+        try (var producer = secured.kafka.producer(settings)) {
+            producer.send(new ProducerRecord<>("orders", "x".repeat(13_000))).get();
+            return producer.metrics().values().stream()
+                    .filter(each -> each.metricName().name().equals("produce-throttle-time-max"))
+                    .mapToDouble(each -> (Double) each.metricValue())
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
