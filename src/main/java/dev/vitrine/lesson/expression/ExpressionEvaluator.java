@@ -20,9 +20,11 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/// Computes expressions from the state of one moment.
+/// Computes expressions from the state of one moment. Asked again, it gives the same value. Belongs
+/// to one thread.
 public final class ExpressionEvaluator {
     private final EvaluationInput input;
+    private final KnownValues values;
 
     /// Null for one cluster.
     private final @Nullable TwoClusters sides;
@@ -31,16 +33,21 @@ public final class ExpressionEvaluator {
     private final boolean isOfBoth;
 
     public ExpressionEvaluator(EvaluationInput input) {
-        this(input, null, false);
+        this(new KnownValues(input), null, false);
     }
 
     /// For two clusters. A condition must hold in both; any other value is that of the left one.
     public ExpressionEvaluator(EvaluationInput left, EvaluationInput right) {
-        this(left, new TwoClusters(left, right), true);
+        this(new TwoClusters(new KnownValues(left), new KnownValues(right)));
     }
 
-    ExpressionEvaluator(EvaluationInput input, @Nullable TwoClusters sides, boolean isOfBoth) {
-        this.input = input;
+    private ExpressionEvaluator(TwoClusters sides) {
+        this(sides.left(), sides, true);
+    }
+
+    ExpressionEvaluator(KnownValues values, @Nullable TwoClusters sides, boolean isOfBoth) {
+        this.input = values.input();
+        this.values = values;
         this.sides = sides;
         this.isOfBoth = isOfBoth;
     }
@@ -72,8 +79,8 @@ public final class ExpressionEvaluator {
             case Expression.Constant(Value value, Value.Type _) -> value;
             case Expression.Named(String name, Value.Type _) ->
                     input.named().getOrDefault(name, Value.UNKNOWN);
-            case Expression.Call(Function function, List<Argument> arguments) ->
-                    call(function, arguments);
+            case Expression.Call call ->
+                    values.of(call, () -> call(call.function(), call.arguments()));
             case Expression.Sum(Expression left, boolean minus, Expression right) ->
                     value(left) instanceof Value.Number(long a)
                                     && value(right) instanceof Value.Number(long b)
@@ -201,16 +208,16 @@ public final class ExpressionEvaluator {
             case BROKERS_DOWN -> Value.of(input.snapshot().brokersDown());
             case UNDER_REPLICATED -> Value.of(input.snapshot().underReplicated());
             case SENT, ACKNOWLEDGED, FAILED, PENDING ->
-                    Value.of(ofProducer(function, input.ledger().produced(name(arguments))));
+                    Value.of(ofProducer(function, values.produced(name(arguments))));
             case TOLD_OFFSET -> toldOffset(name(arguments));
             case LOST -> counted(name(arguments), ExpressionEvaluator::isLost);
             case LOST_BUT_READ ->
                     counted(name(arguments), fate -> isLost(fate) && fate.consumed() > 0);
             case DUPLICATES -> duplicates(name(arguments));
-            case CONSUMED -> Value.of(input.ledger().consumed(name(arguments)).records());
-            case REREAD -> Value.of(input.ledger().consumed(name(arguments)).duplicates());
-            case LATE -> Value.of(input.ledger().consumed(name(arguments)).late());
-            case LATE_OF_KEY -> Value.of(input.ledger().consumed(name(arguments)).lateOfKey());
+            case CONSUMED -> Value.of(values.consumed(name(arguments)).records());
+            case REREAD -> Value.of(values.consumed(name(arguments)).duplicates());
+            case LATE -> Value.of(values.consumed(name(arguments)).late());
+            case LATE_OF_KEY -> Value.of(values.consumed(name(arguments)).lateOfKey());
             case PARTITIONS_OF ->
                     Value.Numbers.of(
                             ofKey(name(arguments), name(arguments, 1)).stream()

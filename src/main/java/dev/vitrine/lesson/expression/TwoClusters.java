@@ -1,7 +1,7 @@
 package dev.vitrine.lesson.expression;
 
 /// The states of two clusters side by side at one moment.
-record TwoClusters(EvaluationInput left, EvaluationInput right) {
+record TwoClusters(KnownValues left, KnownValues right) {
     /// Computes in one cluster what names no side.
     ExpressionEvaluator on(boolean isRight) {
         return new ExpressionEvaluator(isRight ? right : left, this, false);
