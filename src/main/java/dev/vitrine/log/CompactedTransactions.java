@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,6 +46,10 @@ final class CompactedTransactions {
     record Marker(boolean isNeeded, @Nullable AbortedTransaction aborted) {}
 
     Marker marker(RecordBatch batch) {
+        // A follower may have got the batch without its marker. Its transaction then went on.
+        if (Objects.equals(batch.countOrNull(), 0)) {
+            return new Marker(false, null);
+        }
         advanceTo(batch.lastOffset());
         AbortedTransaction ended = aborted.remove(batch.producerId());
         boolean isNeeded = withBatches.remove(batch.producerId());

@@ -6,11 +6,15 @@ import static dev.vitrine.log.Batches.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.Test;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,6 +150,34 @@ final class CompactedTransactionsTest {
         compact();
         assertThat(left()).isEmpty();
         assertThat(log.abortedTransactions(0, 1)).isEmpty();
+    }
+
+    /// A follower that was away for long gets a marker's batch after the leader has emptied it.
+    @Test
+    void anEmptiedMarkerEndsNoTransaction() throws InvalidRecordsException {
+        append(7, 0, "other", "aborted");
+        ByteBuffer emptied = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+        DefaultRecordBatch.writeEmptyHeader(
+                emptied,
+                RecordBatch.MAGIC_VALUE_V2,
+                7,
+                (short) 0,
+                RecordBatch.NO_SEQUENCE,
+                1,
+                1,
+                0,
+                TimestampType.CREATE_TIME,
+                now,
+                true,
+                true);
+        log.appendAsFollower(MemoryRecords.readableRecords(emptied.flip()));
+        append(-1, 0, "k", "last value");
+        append(7, 1, "k", "aborted too");
+        end(7, false);
+
+        compact();
+
+        assertThat(left()).containsExactly("last value", "marker of 7");
     }
 
     /// The first snapshot says that the transaction is open, and its marker is gone.
