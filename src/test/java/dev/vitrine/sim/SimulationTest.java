@@ -123,11 +123,13 @@ final class SimulationTest {
     /// - 9504240: a follower truncates its log, and no record follows.
     /// - 10000174: pruned records of the share state return after a crash.
     /// - 10000457: a damaged copy is the last known leader, while another one is eligible.
+    /// - 10003055: a follower gets a marker that compaction has emptied.
+    /// - 10003466: the only intact replica would be fenced while a new controller takes over.
     @ParameterizedTest
     @ValueSource(
             longs = {
                 228, 279, 292, 554, 2751, 3037, 7000637, 9102889, 9103798, 9502343, 9504240,
-                10000174, 10000457
+                10000174, 10000457, 10003055, 10003466
             })
     @Tag("slow")
     @Tag("computes")

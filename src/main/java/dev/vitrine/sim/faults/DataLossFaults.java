@@ -2,6 +2,7 @@ package dev.vitrine.sim.faults;
 
 import dev.vitrine.broker.Broker;
 import dev.vitrine.broker.NodeState;
+import dev.vitrine.event.Event.QuorumRole;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.sim.checks.ClusterView;
@@ -105,7 +106,8 @@ final class DataLossFaults {
         for (int i = 0; i < most; i++) {
             int candidate = nodes.get(random.nextInt(nodes.size()));
             victims.add(candidate);
-            if (!areCopiesLeftWithout(victims)) {
+            if (!areCopiesLeftWithout(victims)
+                    || (mayFenceOthers(victims) && !areTooFewForAnIsr(victims))) {
                 victims.remove(candidate);
             }
         }
@@ -116,6 +118,25 @@ final class DataLossFaults {
             coverage.machineLostPower();
         });
         return victims;
+    }
+
+    /// Whether the active controller is among the victims, and a broker can need longer than its
+    /// session to find the next one. An undamaged copy may then be the first to leave its in-sync
+    /// set.
+    private boolean mayFenceOthers(Set<Integer> victims) {
+        return options.failoverMs() >= options.sessionTimeoutMs()
+                && victims.stream()
+                        .map(id -> Invariants.broker(world.machine(id)))
+                        .anyMatch(node ->
+                                node != null && node.inspect().quorumRole() == QuorumRole.LEADER);
+    }
+
+    /// Whether an undamaged copy stays in sync or eligible, whoever is fenced first (KIP-966).
+    private boolean areTooFewForAnIsr(Set<Integer> victims) {
+        return view.partitions().stream()
+                .allMatch(each ->
+                        each.holders().stream().filter(victims::contains).count()
+                                < options.minInSyncReplicas(each.topicPartition().topic()));
     }
 
     /// Wipes the disk of a node, which restarts without a further call.

@@ -145,6 +145,13 @@ public record Options(
         return Long.parseLong(settings.getOrDefault("broker.session.timeout.ms", "9000"));
     }
 
+    /// How long a new controller may wait for a heartbeat: a broker can be sent to the silent old
+    /// one once more just before the election.
+    public long failoverMs() {
+        return Long.parseLong(settings.getOrDefault("controller.quorum.fetch.timeout.ms", "2000"))
+                + Long.parseLong(settings.getOrDefault("broker.heartbeat.interval.ms", "2000"));
+    }
+
     /// How many replicas must be in sync before a record of a topic is committed.
     public int minInSyncReplicas(String topic) {
         String ofAll = settings.getOrDefault(MIN_IN_SYNC, "1");
