@@ -42,6 +42,7 @@ public final class Partition {
     private final PartitionLog log;
     private final FollowerState following;
     private ReplicaRole role = ReplicaRole.OFFLINE;
+    private int roleSinceEpoch;
 
     /// The state of the current leader epoch; null unless this node is the leader.
     private @Nullable LeaderState leader;
@@ -105,6 +106,9 @@ public final class Partition {
         DelayedProduces delayed =
                 previous != null && remainsLeader ? previous.delayed() : new DelayedProduces();
         role = next;
+        if (!remainsLeader) {
+            roleSinceEpoch = assignment().leaderEpoch();
+        }
         leader =
                 next == ReplicaRole.LEADER
                         ? new LeaderState(replica, config, isrPort, delayed)
@@ -301,6 +305,12 @@ public final class Partition {
     /// Whether this node is the leader, in the epoch that a client expects; -1 for any epoch.
     public Errors checkLeader(int expectedEpoch) {
         return check(expectedEpoch, true);
+    }
+
+    /// Whether this node has been the leader from that epoch until now. A move can raise the epoch
+    /// and keep the leader.
+    public boolean leadsSince(int epoch) {
+        return isLeader() && roleSinceEpoch <= epoch;
     }
 
     /// As [#checkLeader], but a follower is allowed too.

@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A partition as one share group reads it, in one leader epoch of this broker.
+/// A partition as one share group reads it, while this broker stays its leader.
 ///
 /// Locks exist only here. Every other change is stored first and applied afterwards; if the write
 /// fails, the records stay as they were. One write is in flight at a time, and the next has all
@@ -45,7 +45,10 @@ public final class SharePartition {
 
     private final SharePartitionKey key;
     private final Partition partition;
+
+    /// The epoch in which the state is read. All writes and events carry it.
     private final int leaderEpoch;
+
     private final SharePartitions owner;
     private Phase phase = Phase.NEW;
     private Errors error = Errors.NONE;
@@ -72,9 +75,7 @@ public final class SharePartition {
 
     /// Why it can no longer be used; NONE while it can.
     public Errors error() {
-        return partition.checkLeader(leaderEpoch) == Errors.NONE
-                ? error
-                : Errors.NOT_LEADER_OR_FOLLOWER;
+        return partition.leadsSince(leaderEpoch) ? error : Errors.NOT_LEADER_OR_FOLLOWER;
     }
 
     /// Whether it has no locks and no changes to store.

@@ -61,7 +61,7 @@ public final class SharePartitions {
         return configs.apply(group);
     }
 
-    /// Null unless a member has fetched from it in the current leader epoch.
+    /// Null unless a member has fetched from it since this broker became its leader.
     public @Nullable SharePartition find(SharePartitionKey key) {
         OfGroup group = groups.get(key.group());
         SharePartition found = group == null ? null : group.partitions.get(key);

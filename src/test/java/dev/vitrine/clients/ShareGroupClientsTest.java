@@ -9,6 +9,7 @@ import dev.vitrine.fault.Fault;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -44,6 +45,12 @@ class ShareGroupClientsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final Map<String, String> SETTINGS =
             Map.of(
+                    "broker.session.timeout.ms",
+                    "5000",
+                    "controller.quorum.fetch.timeout.ms",
+                    "5000",
+                    "group.share.record.lock.duration.ms",
+                    "60000",
                     "group.share.heartbeat.interval.ms",
                     "100",
                     "group.share.min.heartbeat.interval.ms",
@@ -81,6 +88,27 @@ class ShareGroupClientsTest {
 
                 kafka.cluster.apply(new Fault.Kill(kafka.leader("orders", 0), false));
                 acknowledge(ann, next(ann, 2, 1), AcknowledgeType.ACCEPT);
+            }
+        }
+    }
+
+    @Test
+    void locksSurviveAMoveThatKeepsTheLeader() throws Exception {
+        try (LiveCluster kafka = LiveCluster.of(3, SETTINGS)) {
+            fill(kafka, 3);
+            try (var ann = member(kafka);
+                    var bob = member(kafka)) {
+                var first = next(ann, 0, 1);
+                var onlyLeader = new NewPartitionReassignment(List.of(kafka.leader("orders", 0)));
+                kafka.everywhere(
+                        kafka.admin
+                                .alterPartitionReassignments(
+                                        Map.of(ORDERS, Optional.of(onlyLeader)))
+                                .all());
+
+                acknowledge(bob, next(bob, 1, 1), AcknowledgeType.ACCEPT);
+                acknowledge(ann, first, AcknowledgeType.ACCEPT);
+                assertThat(offsets(kafka).get(ORDERS).startOffset()).isEqualTo(2);
             }
         }
     }

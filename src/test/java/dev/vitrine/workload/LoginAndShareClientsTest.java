@@ -142,6 +142,9 @@ final class LoginAndShareClientsTest {
         execute(cook.formatted("'name': 'slow', 'stuckAfter': 0"));
         await(now ->
                 now.groups().stream().anyMatch(group -> group.shares().of(ORDERS).at(0) != null));
+        execute(
+                "'configure': { 'group': 'kitchen', 'setting': 'share.record.lock.duration.ms',"
+                        + " 'value': 60000 }");
         execute(cook.formatted("'name': 'fast', 'failsOn': '???'"));
         await(now -> now.groups().getFirst().totalLag() == 0);
 
