@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -129,10 +130,15 @@ final class ClusterOptions {
                 brokers == null ? OptionalInt.empty() : OptionalInt.of(brokers),
                 plainPort,
                 second,
-                login.listener(file.sasl(), plainPort.orElse(ClusterSetup.DEFAULT_PORT)),
+                login.listener(file.sasl(), roomBeside(plainPort, second), warn),
                 racks,
                 all,
                 file.skipped());
+    }
+
+    private static IntPredicate roomBeside(OptionalInt plainPort, Optional<SecondListener> second) {
+        int basePort = plainPort.orElse(ClusterSetup.DEFAULT_PORT);
+        return first -> ClusterConfig.hasRoomForSasl(first, basePort, second);
     }
 
     /// @param set the values of `--set`. Those about listeners are taken out, and read like lines

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /// The options for logins and rights. No message repeats a password.
@@ -55,15 +56,23 @@ final class LoginOptions {
     }
 
     /// @param ofFile the listener in the user's file, which the options override
-    /// @param plainPort if the file has this port, the system chooses another
-    Optional<SaslConfig> listener(Optional<SaslConfig> ofFile, int plainPort) {
+    /// @param hasRoom whether the other listeners leave room at a port
+    Optional<SaslConfig> listener(
+            Optional<SaslConfig> ofFile, IntPredicate hasRoom, Consumer<String> warn) {
         if (port == null && users.isEmpty() && ofFile.isEmpty()) {
             return Optional.empty();
         }
         SaslConfig base = ofFile.orElse(new SaslConfig(SASL_PORT, PlainUsers.NONE));
-        int unasked = base.firstPort() == plainPort ? 0 : base.firstPort();
-        return Optional.of(
-                new SaslConfig(port == null ? unasked : port, base.users().with(passwords())));
+        int first = port == null ? base.firstPort() : port;
+        if (port == null && !hasRoom.test(first)) {
+            warn.accept(
+                    "port "
+                            + first
+                            + " for logins is among the brokers' other ports, so the system chooses"
+                            + " one; --sasl sets it");
+            first = 0;
+        }
+        return Optional.of(new SaslConfig(first, base.users().with(passwords())));
     }
 
     private Map<String, String> passwords() {

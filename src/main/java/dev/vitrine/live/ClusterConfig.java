@@ -78,6 +78,17 @@ public record ClusterConfig(
         return areClose ? WIDE_STEP : 1;
     }
 
+    /// Whether a SASL listener can begin at a port, so that the other listeners keep all their
+    /// ports.
+    public static boolean hasRoomForSasl(int port, int basePort, Optional<SecondListener> second) {
+        int[] others = firstPorts(basePort, second, Optional.empty());
+        int step = step(others);
+        return port == 0
+                || IntStream.of(others)
+                        .map(other -> Math.abs(port - other))
+                        .noneMatch(apart -> apart % step == 0 && apart / step < Cluster.NODES_MAX);
+    }
+
     /// Brokers that are also controllers, on ports that the system chooses, with Kafka's defaults.
     public static ClusterConfig ofBrokers(int count) {
         return ofRoles(Collections.nCopies(Math.max(0, count), Role.COMBINED));

@@ -68,7 +68,7 @@ class BadInputTest {
                     --advertise lab:0                        | the second listener needs a port
                     --advertise lab:65535                    | port 65535 is not possible
                     --advertise lab:19092                    | the listener for lab needs another port than 19092
-                    --advertise lab:19093 --user ann=secret  | the SASL listener needs another port than 19192: broker 2 has port 19192 already
+                    --advertise lab:19093 --sasl 19192       | the SASL listener needs another port than 19192: broker 2 has port 19192 already
                     serve extra                              | 'extra'
                     serve --nonsense                         | '--nonsense'
                     serve --brokers 0                        | 1 to 9 nodes, not 0

@@ -235,19 +235,35 @@ class ClusterOptionsTest {
     void aFileAndTheOptionsGiveTheUsers() throws IOException {
         String text =
                 """
-                listeners=PLAINTEXT://:9092,SASL_PLAINTEXT://:9093
+                listeners=PLAINTEXT://:9092,SASL_PLAINTEXT://:9193
                 listener.name.sasl_plaintext.plain.sasl.jaas.config=M required user_ann="a secret";
                 super.users=User:ann
                 """;
         ClusterSetup setup = setup("--config", file(text), "--user", "ben=secret=2", "--acls");
 
         SaslConfig sasl = setup.sasl().orElseThrow();
-        assertThat(sasl.firstPort()).isEqualTo(9093);
+        assertThat(sasl.firstPort()).isEqualTo(9193);
         assertThat(sasl.users().accepts("ann", "a secret")).isTrue();
         assertThat(sasl.users().accepts("ben", "secret=2")).isTrue();
         assertThat(setup.settings()).containsEntry("super.users", "User:ann;User:ANONYMOUS");
         assertThat(setup.toString()).doesNotContain("secret");
         assertThat(said).isEmpty();
+    }
+
+    @Test
+    void theSaslListenerOfAFileMovesNoOtherPort() throws IOException {
+        String file = file("listeners=PLAINTEXT://:9092,SASL_PLAINTEXT://:9093");
+
+        assertThat(setup("--config", file).sasl().orElseThrow().firstPort()).isZero();
+        assertThat(said).singleElement().asString().contains("port 9093", "--sasl");
+        assertThat(setup("--config", file, "--sasl", "9093").sasl().orElseThrow().firstPort())
+                .isEqualTo(9093);
+        assertThat(
+                        setup("--config", file, "--port", "8993", "--advertise", "lab:8994")
+                                .sasl()
+                                .orElseThrow()
+                                .firstPort())
+                .isZero();
     }
 
     @Test
