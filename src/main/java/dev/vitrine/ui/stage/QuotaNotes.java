@@ -7,6 +7,7 @@ import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.QuotaEntity;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.Throttling;
@@ -60,7 +61,13 @@ record QuotaNotes(NoteOnCard note, StageClient client) {
         Event.QuotaChanged quota = all.quotaOf(note.client(), keyOf(client)).orElse(null);
         if (quota == null) {
             return note.isWanted(Sign.QUOTA) && !all.dependsOnUser(keyOf(client))
-                    ? note.of(Sign.QUOTA, ink, say("no quota"))
+                    ? note.of(
+                            Sign.QUOTA,
+                            ink,
+                            say(
+                                    note.content().options().explains(Term.QUOTA)
+                                            ? "no quota"
+                                            : "no limit"))
                     : List.of();
         }
         List<CardPart> lines =
