@@ -16,6 +16,8 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.RecordState;
+import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -52,11 +54,35 @@ record ShareMarks(SignLines lines, StageContent content, GroupView group) {
                 brief(first, run);
             }
         }
+        if (isWhole) {
+            cells.stream()
+                    .filter(cell -> isNew(cell, partition))
+                    .forEach(cell -> free(first + 1, cell));
+        }
         if (isWhole && content.options().explains(Term.DELIVERY_COUNT)) {
             cells.reversed().stream()
                     .filter(cell -> partition.at(cell.offset()) != null)
                     .findFirst()
                     .ifPresent(last -> nameCounts(lines.below(first + LINES - 1), last));
+        }
+    }
+
+    /// Whether a member can get the record, and none has had it. For a record of a transaction that
+    /// depends on a setting of the group, so it gets no word.
+    private static boolean isNew(Cell cell, SharedPartition partition) {
+        return cell.state() == RecordState.COMMITTED
+                && cell.part() == TransactionPart.NONE
+                && partition.startOffset() >= 0
+                && cell.offset() >= partition.startOffset()
+                && (partition.spans().isEmpty()
+                        || cell.offset() >= partition.spans().getLast().to());
+    }
+
+    private void free(int line, Cell cell) {
+        Box box = lines.at(lines.below(line), cell.offset(), cell.offset() + 1);
+        String word = say("free");
+        if (drawing().width(word, TextStyle.SMALL_STRONG) <= box.width() && lines.take(box)) {
+            write(box, Ink.MUTED, lines.track().on(), word);
         }
     }
 
