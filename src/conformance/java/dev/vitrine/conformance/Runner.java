@@ -525,23 +525,23 @@ final class Runner {
         private ObjectNode until(Step step, Talk talk, short used, ObjectNode asked)
                 throws IOException {
             ObjectNode answer = talk.ask(step, used, asked);
-            if (step.until().isEmpty()) {
-                return answer;
-            }
-            JsonNode wanted = step.until().get();
-            for (int tries = 0; tries < UNTIL_TRIES_MAX; tries++) {
-                ObjectNode now = answer;
-                if (wanted.properties().stream()
-                        .allMatch(field ->
-                                now.at(field.getKey())
-                                        .asText()
-                                        .equals(field.getValue().asText()))) {
-                    return answer;
-                }
+            for (int tries = 0; tries < UNTIL_TRIES_MAX && !isAwaited(step, answer); tries++) {
                 Side.pause(UNTIL_MS);
                 answer = talk.ask(step, used, asked);
             }
             return answer;
+        }
+
+        /// A transaction whose markers are on their way is in no state that can be compared.
+        private static boolean isAwaited(Step step, ObjectNode answer) {
+            return answer.findValuesAsText("transactionState").stream()
+                            .noneMatch(state -> state.startsWith("Prepare"))
+                    && step.until().stream()
+                            .flatMap(wanted -> wanted.properties().stream())
+                            .allMatch(field ->
+                                    answer.at(field.getKey())
+                                            .asText()
+                                            .equals(field.getValue().asText()));
         }
 
         private short latest(ApiKeys api) {
