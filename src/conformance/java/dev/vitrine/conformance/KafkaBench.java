@@ -11,6 +11,7 @@ import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -49,7 +50,7 @@ final class KafkaBench implements Callable<Integer> {
     @Option(names = "--starts", description = "How often each cluster starts.")
     private int starts = 3;
 
-    @Option(names = "--rounds", description = "Rounds after the last start.")
+    @Option(names = "--rounds", description = "Rounds after each start.")
     private int rounds = 4;
 
     @Option(names = "--records", description = "Records at full speed in a round.")
@@ -60,7 +61,9 @@ final class KafkaBench implements Callable<Integer> {
 
     private record Contestant(String name, BenchFigures figures) {}
 
-    private final List<Servers> running = new ArrayList<>();
+    private record Running(Contestant contestant, Servers servers) {}
+
+    private final List<Running> running = new ArrayList<>();
 
     public static void main(String[] args) {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
@@ -79,27 +82,37 @@ final class KafkaBench implements Callable<Integer> {
         try {
             warmUpClients();
             for (int i = 1; i <= starts; i++) {
-
-                stopAll();
-                for (Contestant each : all) {
+                for (Contestant each : shuffled(all)) {
                     start(each);
                 }
-            }
-            for (int round = 1; round <= rounds; round++) {
-
-                for (int i = 0; i < all.size(); i++) {
-                    Contestant each = all.get(i);
-                    new BenchRound(running.get(i), each.figures).run(records, singles);
-                    System.err.println(
-                            each.figures.latest() + "  round " + round + ", " + each.name);
-                    awaitQuiet(running.get(i));
+                for (int round = 1; round <= rounds; round++) {
+                    runRound(round);
                 }
+                stopAll();
             }
             print(all);
         } finally {
             stopAll();
         }
         return 0;
+    }
+
+    private void runRound(int round) throws ExecutionException, InterruptedException, IOException {
+        for (Running each : shuffled(running)) {
+            Contestant contestant = each.contestant;
+            new BenchRound(each.servers, contestant.figures).run(records, singles);
+            System.err.println(
+                    contestant.figures.latest() + "  round " + round + ", " + contestant.name);
+            awaitQuiet(each.servers);
+        }
+    }
+
+    /// In a fixed order, regular work such as the client's garbage collection could always fall
+    /// into the turn of the same cluster.
+    private static <T> List<T> shuffled(List<T> all) {
+        List<T> order = new ArrayList<>(all);
+        Collections.shuffle(order);
+        return order;
     }
 
     /// On a cluster of its own, so that the measured ones all begin cold.
@@ -126,7 +139,7 @@ final class KafkaBench implements Callable<Integer> {
     private void start(Contestant contestant)
             throws ExecutionException, InterruptedException, IOException {
         Servers servers = launch(contestant.name);
-        running.add(servers);
+        running.add(new Running(contestant, servers));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers.bootstrap()))) {
             for (int i = 0;
                     admin.describeCluster().nodes().get().size() < BenchRound.BROKERS;
@@ -157,7 +170,7 @@ final class KafkaBench implements Callable<Integer> {
 
     private void stopAll() throws IOException {
         while (!running.isEmpty()) {
-            running.removeLast().close();
+            running.removeLast().servers.close();
         }
     }
 
@@ -168,7 +181,7 @@ final class KafkaBench implements Callable<Integer> {
         }
         for (Contestant other : all.subList(1, all.size())) {
             System.out.printf("%n%s divided by %s%n", vitrine, other.name);
-            all.getFirst().figures.printRatios(other.figures);
+            all.getFirst().figures.printRatios(other.figures, starts);
         }
     }
 }
