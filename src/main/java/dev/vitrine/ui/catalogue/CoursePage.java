@@ -258,7 +258,7 @@ public final class CoursePage extends BorderPane {
             current = next == null ? null : next.file();
         }
         arrange();
-        describe(cards.get(current));
+        describe(currentOrFirstFound());
         if (takesFocus) {
             focusCard();
         }
@@ -270,7 +270,7 @@ public final class CoursePage extends BorderPane {
         LessonCard card = new LessonCard(lesson, isNext, its, actions);
         card.applyTheme(theme, resolution);
         card.hoverProperty()
-                .subscribe((was, isOver) -> describe(isOver ? card : cards.get(current)));
+                .subscribe((was, isOver) -> describe(isOver ? card : currentOrFirstFound()));
         card.getChildren()
                 .forEach(part ->
                         part.focusedProperty()
@@ -294,6 +294,14 @@ public final class CoursePage extends BorderPane {
         requestLayout();
     }
 
+    /// The search may hide the current card.
+    private @Nullable LessonCard currentOrFirstFound() {
+        LessonCard card = cards.get(current);
+        return card == null || found().anyMatch(card::equals)
+                ? card
+                : found().findFirst().orElse(null);
+    }
+
     private void describe(@Nullable LessonCard card) {
         about.setText(card == null ? "" : card.about());
         details.setText(card == null ? "" : card.details());
@@ -311,6 +319,7 @@ public final class CoursePage extends BorderPane {
 
     private void search() {
         arrange();
+        describe(currentOrFirstFound());
         scroll.setVvalue(0);
     }
 

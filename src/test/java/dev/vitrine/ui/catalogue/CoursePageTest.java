@@ -351,6 +351,22 @@ final class CoursePageTest {
     }
 
     @Test
+    void lineAtTheBottomDescribesOnlyALessonThatTheSearchFinds() {
+        onPage(page -> {
+            TextField search = (TextField) node(page, "#lesson-search");
+            Label details = (Label) node(page, "#course-details");
+            String before = details.getText();
+            search.setText("nothing of that");
+            assertThat(details.getText()).isEmpty();
+            search.setText("the rec");
+            LessonCard found = (LessonCard) node(page, "#lesson-first").getParent();
+            assertThat(details.getText()).isEqualTo(found.details()).isNotEqualTo(before);
+            search.clear();
+            assertThat(details.getText()).isEqualTo(before);
+        });
+    }
+
+    @Test
     void errorInAFileIsShownWithItsLine() {
         String error = "mine.json:4:7: there is no field \"stepps\"";
         Entry broken =
