@@ -13,8 +13,10 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -23,9 +25,12 @@ final class MomentSignsTest {
     private static final Path RUNS = Path.of("src/test/resources/lessons");
 
     private static Drawing draw(String id) throws IOException {
+        return draw(id, LessonMoment.read(RUNS.resolve(id + ".moment.json")));
+    }
+
+    private static Drawing draw(String id, LessonMoment moment) throws IOException {
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         Lesson lesson = library.open(library.find(id).orElseThrow());
-        LessonMoment moment = LessonMoment.read(RUNS.resolve(id + ".moment.json"));
         try (Recording run = RecordingFile.open(RUNS.resolve(id + RecordingFile.SUFFIX))) {
             Snapshot snapshot = run.at(run.size());
             RecordedAccess access = new RecordedAccess(moment, run.ledgerAt(Long.MAX_VALUE));
@@ -65,5 +70,30 @@ final class MomentSignsTest {
         assertThat(boxes(drawing, "twice-billing"))
                 .hasSize(6)
                 .noneMatch(mark -> paths.stream().anyMatch(mark::overlaps));
+    }
+
+    @Test
+    void valueOfARecordHidesNoTick(@TempDir Path folder) throws IOException {
+        String withValue =
+                Files.readString(RUNS.resolve("share-group.moment.json"))
+                        .replace("\"sign\":\"ARCHIVED\"", "\"sign\":\"VALUE\"");
+        Path file = Files.writeString(folder.resolve("moment.json"), withValue);
+
+        Drawing drawing = draw("share-group", LessonMoment.read(file));
+
+        assertThat(drawing.labels()).extracting(Shape.Label::text).contains("Ben: 1 soup");
+        assertThat(boxes(drawing, "read-service")).hasSize(7);
+    }
+
+    @Test
+    void throttledConsumerHasItsPauseOnItsLine() throws IOException {
+        Drawing drawing = draw("noisy-neighbour");
+        List<Box> barriers = boxes(drawing, "barrier-requests-archive");
+
+        assertThat(barriers).hasSize(1);
+        assertThat(drawing.labels())
+                .filteredOn(label -> barriers.getFirst().contains(label.box()))
+                .extracting(Shape.Label::text)
+                .anyMatch(text -> text.startsWith("must wait"));
     }
 }

@@ -251,7 +251,8 @@ final class ReaderMarks {
         BadRecordWords bad = new BadRecordWords(lines, content, contents);
         keys.moved(lines.below(0), cells);
         new TombstoneWords(lines, content.options()).draw(lines.below(0), cells);
-        new ValueWords(lines, content.options()).draw(lines.below(0), cells);
+        Box free = shown.isEmpty() ? lines.below(0) : lines.spare();
+        new ValueWords(lines, content.options()).draw(free == null ? lines.below(0) : free, cells);
         new AgeLimit(lines, content).draw(lines.below(0));
         if (groups.isEmpty()) {
             bad.caption(lines.below(0));
@@ -274,7 +275,6 @@ final class ReaderMarks {
             draw(lines, lines.below(i), groups.get(i), shown.size() > 1);
         }
         withoutPlace.forEach(ContinuedMark::above);
-        Box free = shown.isEmpty() ? lines.below(0) : lines.spare();
         if (free != null) {
             new SizeRuler(lines, content).draw(free);
             new LatestWords(lines).draw(free, cells, content.options());

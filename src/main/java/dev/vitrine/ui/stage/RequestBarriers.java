@@ -2,12 +2,14 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.config.QuotaKey;
 import dev.vitrine.event.Event;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.projection.snapshot.Throttling;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
@@ -19,9 +21,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Draws a barrier where a fault stops a client's requests that carry no records, such as Fetch or
-/// JoinGroup. A Fetch is stopped on the lines of the records, and another request on a dotted line
-/// of its own.
+/// Draws a barrier where a fault or a quota stops a client's requests that carry no records, such
+/// as Fetch or JoinGroup. A Fetch is stopped on the lines of the records, and another request on a
+/// dotted line of its own.
 ///
 /// @param lines as they were drawn
 /// @param taken the places of other signs; gets those of the barriers
@@ -35,6 +37,14 @@ record RequestBarriers(
 
     private record Ends(String client, int node) {}
 
+    /// Whether the words of a throttled consumer need room. The room stays while its quota does, so
+    /// that no card moves with each pause.
+    static boolean needsRoom(StageContent content) {
+        return !content.options().showsInternals()
+                && content.snapshot().throttling().quotas().stream()
+                        .anyMatch(each -> each.key().equals(QuotaKey.CONSUMER_BYTE_RATE.text()));
+    }
+
     void draw() {
         Set<Ends> drawn = new HashSet<>();
         for (PartitionUse use : PartitionUse.of(content)) {
@@ -42,7 +52,12 @@ record RequestBarriers(
                     && Exchange.isCut(content, use.client(), use.node())
                     && drawn.add(new Ends(use.client(), use.node()))) {
                 List<Shape.Wire> wires = lines.ofReader(use.client(), use.node());
-                barrier(new Ends(use.client(), use.node()), wires, false, say("no connection"));
+                barrier(
+                        new Ends(use.client(), use.node()),
+                        wires,
+                        false,
+                        say("no connection"),
+                        Sign.BARRIER);
             }
         }
         for (Held frame : content.snapshot().traffic().heldByFaults()) {
@@ -52,6 +67,16 @@ record RequestBarriers(
                             frame.to() == Event.OUTSIDE ? frame.from() : frame.to());
             if (!frame.client().isEmpty() && !Exchange.isProduce(frame) && drawn.add(ends)) {
                 held(ends, RequestApi.of(frame.apiKey()));
+            }
+        }
+        for (Throttling.Client each : content.snapshot().throttling().clients()) {
+            Ends ends = new Ends(each.last().clientId(), each.last().node());
+            if (each.isPausing() && each.isOf(QuotaKey.CONSUMER_BYTE_RATE) && drawn.add(ends)) {
+                String text =
+                        say(
+                                "empty answer: must wait %s",
+                                LingeringNote.length(each.last().throttleMs()));
+                barrier(ends, lines.ofReader(ends.client, ends.node), false, text, Sign.THROTTLED);
             }
         }
     }
@@ -67,13 +92,15 @@ record RequestBarriers(
             drawing.add(own);
             wires = List.of(own);
         }
-        barrier(ends, wires, atLeft, say("held"));
+        barrier(ends, wires, atLeft, say("held"), Sign.BARRIER);
     }
 
-    private void barrier(Ends ends, List<Shape.Wire> wires, boolean atLeft, String text) {
+    private void barrier(
+            Ends ends, List<Shape.Wire> wires, boolean atLeft, String text, Sign sign) {
         if (wires.isEmpty()) {
             return;
         }
+        Ink ink = sign == Sign.THROTTLED ? Ink.WARNING_TEXT : Ink.DANGER_TEXT;
         double share = atLeft ? FROM_CLIENT : 1 - FROM_CLIENT;
         List<Box> bars =
                 wires.stream()
@@ -95,13 +122,13 @@ record RequestBarriers(
         Box above = pill.at(x, all.y() - AIR - pill.height());
         for (Box box : List.of(below, above)) {
             if (pill.isShown() && box.y() >= 0 && taken.stream().noneMatch(box::overlaps)) {
-                pill.draw(drawing, box, Ink.DANGER_TEXT, true);
+                pill.draw(drawing, box, ink, true);
                 whole = whole.union(box);
                 break;
             }
         }
         taken.add(whole);
-        SignMeaning meaning = new SignMeaning(Sign.BARRIER, subjects(ends), null, Ink.DANGER_TEXT);
+        SignMeaning meaning = new SignMeaning(sign, subjects(ends), null, ink);
         drawing.sign("barrier-requests-" + ends.client + "@" + ends.node, text, whole, meaning);
     }
 

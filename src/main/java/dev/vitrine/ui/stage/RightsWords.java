@@ -17,7 +17,6 @@ import dev.vitrine.ui.theme.Ink;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// Says as whom a client has logged in, and who may use a topic or a group.
 record RightsWords(DrawingBuilder drawing, StageContent content) {
@@ -77,14 +76,14 @@ record RightsWords(DrawingBuilder drawing, StageContent content) {
         List<AclRule> acls = content.snapshot().rights().on(AclRule.GROUP, group);
         List<Words> all =
                 acls.isEmpty() || acls.size() > IN_FRAME_MAX ? counted(acls) : named(acls);
-        return IntStream.range(0, all.size())
-                .mapToObj(i ->
-                        pill(
-                                "acl-group-" + group + "-" + i,
-                                all.get(i).text(),
-                                SignMeaning.of(Sign.ACL, all.get(i).ink(), subject),
-                                width))
-                .toList();
+        List<CardPart> parts = new ArrayList<>();
+        // An ACL of a topic can have the same words.
+        parts.add(CardPart.Line.of(say("ACLs of this group"), TextStyle.STRONG, Ink.TEXT));
+        for (int i = 0; i < all.size(); i++) {
+            SignMeaning meaning = SignMeaning.of(Sign.ACL, all.get(i).ink(), subject);
+            parts.add(pill("acl-group-" + group + "-" + i, all.get(i).text(), meaning, width));
+        }
+        return parts;
     }
 
     /// Whether the rows have a line for the ACLs of their topics.

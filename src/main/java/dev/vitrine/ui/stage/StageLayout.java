@@ -423,7 +423,10 @@ public final class StageLayout implements DrawingSource {
                 (grows ? sides(content) : StageGeometry.Sides.BOTH)
                         .withGaps(
                                 RefusedLines.needsRoom(content, true) ? RefusedLines.GAP : 0,
-                                RefusedLines.needsRoom(content, false) ? RefusedLines.GAP : 0),
+                                RefusedLines.needsRoom(content, false)
+                                                || RequestBarriers.needsRoom(content)
+                                        ? RefusedLines.GAP
+                                        : 0),
                 grows || content.isExplored(),
                 content.controllers().size());
     }
