@@ -4,6 +4,9 @@ import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { chromium } from 'playwright-core'
 
+// Only ends a step that hangs. A busy disk can stop Chromium for longer than Playwright's 30 seconds.
+const STEP_MS_MAX = 180_000
+
 /**
  * @param {string} sentence
  * @returns {never}
@@ -25,6 +28,17 @@ export function launch () {
     // The browser itself needs no network either.
     args: ['--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-lcd-text']
   })
+}
+
+/**
+ * Returns an empty page without a network. It shares nothing with other pages.
+ * @param {import('playwright-core').Browser} browser
+ * @param {import('playwright-core').BrowserContextOptions} device
+ */
+export async function newPage (browser, device) {
+  const page = await browser.newPage({ ...device, offline: true })
+  page.setDefaultTimeout(STEP_MS_MAX)
+  return page
 }
 
 /**

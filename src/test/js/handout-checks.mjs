@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { watch } from './browser.mjs'
+import { newPage, watch } from './browser.mjs'
 
 const PHONE = { width: 360, height: 740 }
 
@@ -13,9 +13,8 @@ const SCALE_MIN = 1
 // Returns the defects as sentences, and how many questions, pictures and pages there are. Writes
 // NAME.png and NAME.pdf beside NAME.html. Throws if the page cannot be used at all.
 export async function inspect (browser, file) {
-  const context = await browser.newContext({ viewport: PHONE, isMobile: true, hasTouch: true, offline: true })
+  const page = await newPage(browser, { viewport: PHONE, isMobile: true, hasTouch: true })
   try {
-    const page = await context.newPage()
     const address = pathToFileURL(file).href
     const defects = watch(page, address)
     await page.goto(address)
@@ -43,7 +42,7 @@ export async function inspect (browser, file) {
     defects.push(...await answersOnPaper(page, answers, pages))
     return { defects, questions, pictures, pages: pages.length }
   } finally {
-    await context.close()
+    await page.close()
   }
 }
 

@@ -5,12 +5,12 @@
 
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { launch } from './browser.mjs'
+import { launch, newPage } from './browser.mjs'
 
 const [file, folder] = process.argv.slice(2)
 const browser = await launch()
 try {
-  const page = await browser.newPage({ viewport: { width: 1136, height: 900 }, reducedMotion: 'reduce', offline: true })
+  const page = await newPage(browser, { viewport: { width: 1136, height: 900 }, reducedMotion: 'reduce' })
   await page.goto(pathToFileURL(file).href)
   await page.waitForSelector('.playing')
   for (let moment; (moment = await page.getAttribute('#player', 'data-moment'));) {

@@ -13,7 +13,7 @@ import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { gunzipSync } from 'node:zlib'
-import { launch, refuse, watch } from './browser.mjs'
+import { launch, newPage, refuse, watch } from './browser.mjs'
 import { checkLayout, takeLesson, takeLessonByKeys, takeRun } from './page-journeys.mjs'
 
 const LESSON_BYTES_MAX = 1_000_000
@@ -39,14 +39,13 @@ const browser = await launch()
  * @param {(page: import('playwright-core').Page, address: string) => Promise<void>} use
  */
 async function inBrowser (file, device, use) {
-  const context = await browser.newContext({ ...device, offline: true })
-  const page = await context.newPage()
+  const page = await newPage(browser, device)
   const address = pathToFileURL(file).href
   const defects = watch(page, address)
   try {
     await use(page, address)
   } finally {
-    await context.close()
+    await page.close()
     assert.deepEqual(defects, [])
   }
 }
