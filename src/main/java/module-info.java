@@ -17,6 +17,7 @@ module dev.vitrine {
     requires org.controlsfx.controls;
     requires atlantafx.base;
     requires java.desktop;
+    requires java.logging;
     requires java.management;
 
     opens dev.vitrine.controller to

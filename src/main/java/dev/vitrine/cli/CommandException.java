@@ -1,7 +1,9 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.failure.UserFacingException;
+
 /// A command cannot be run with these arguments. The message is one sentence for the user.
-final class CommandException extends RuntimeException {
+final class CommandException extends UserFacingException {
     private static final long serialVersionUID = 1L;
 
     CommandException(String sentence) {

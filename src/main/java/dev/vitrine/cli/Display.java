@@ -37,8 +37,7 @@ final class Display {
     /// Why no window can open, as a clause without a full stop; empty if one can open.
     static Optional<String> missing() {
         boolean linux = OperatingSystem.current() == OperatingSystem.LINUX;
-        boolean headless = "Headless".equals(System.getProperty("glass.platform"));
-        if (!linux || headless) {
+        if (!linux || isHeadless()) {
             return Optional.empty();
         }
         String display = Optional.ofNullable(System.getenv("DISPLAY")).orElse("");
@@ -55,6 +54,11 @@ final class Display {
                     ? Optional.empty()
                     : Optional.of(NO_DISPLAY.formatted(display + ", which does not answer"));
         }
+    }
+
+    /// Whether JavaFX was told to draw its windows on no screen.
+    static boolean isHeadless() {
+        return "Headless".equals(System.getProperty("glass.platform"));
     }
 
     private static boolean canLoad(String library, Arena arena) {

@@ -8,7 +8,7 @@ final class ExitCodes {
     /// The command cannot run with these arguments. One sentence on standard error says why.
     static final int REJECTED = 2;
 
-    /// A bug in Vitrine. Standard error has its stack trace.
+    /// A bug in Vitrine. Standard error and the error log have its stack trace.
     static final int BUG = 3;
 
     private ExitCodes() {}

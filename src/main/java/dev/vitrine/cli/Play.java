@@ -236,12 +236,14 @@ final class Play implements Callable<Integer> {
             return false;
         }
         Optional<String> missing = Display.missing();
-        missing.ifPresent(why ->
-                spec.commandLine().getOut().println(why + ", so the lesson plays here as text."));
+        missing.ifPresent(why -> {
+            spec.commandLine().getOut().println(why + ", so the lesson plays here as text.");
+            StartFailure.show(why + ".");
+        });
         return missing.isEmpty();
     }
 
-    private boolean wantsWindow() {
+    boolean wantsWindow() {
         return !(pictures.areWanted() || headless || check || report != null || solution != null);
     }
 

@@ -1,19 +1,20 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.failure.FailureLog;
+import dev.vitrine.failure.UserFacingException;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.lesson.json.JsonFile;
-import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.ClusterConfig;
-import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.JarUrls;
 import dev.vitrine.live.OperatingSystem;
-import dev.vitrine.recording.RecordingException;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.ui.SystemDescription;
 import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.BuildInfo;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -119,6 +121,11 @@ public final class VitrineCommand implements Callable<Integer> {
     ///
     /// @return one of the [ExitCodes]
     public static int runOnConsole(String[] args) {
+        // An exception that ends one of Kafka's tools is its way to report bad input.
+        if (!Kafka.namesTool(args)) {
+            Thread.setDefaultUncaughtExceptionHandler(
+                    new FailureLog(WindowPreferences.folder(), SystemDescription::line));
+        }
         JarUrls.install();
         StartCache.makeWithWindow();
         if (OperatingSystem.current() == OperatingSystem.WINDOWS) {
@@ -135,8 +142,8 @@ public final class VitrineCommand implements Callable<Integer> {
     public static int run(PrintWriter out, PrintWriter err, String... args) {
         Optional<String> unreadable = ArgumentCheck.rejection(args);
         if (unreadable.isPresent()) {
-            err.println(unreadable.get());
-            return ExitCodes.REJECTED;
+            // A double click passes one file.
+            return reject(unreadable.get(), args.length == 1, err);
         }
         if (Kafka.namesTool(args)) {
             return Kafka.runTool(err, args);
@@ -146,8 +153,8 @@ public final class VitrineCommand implements Callable<Integer> {
             try {
                 WindowLauncher.open();
                 return 0;
-            } catch (RuntimeException e) {
-                return report(e, err);
+            } catch (RuntimeException | LinkageError e) {
+                return report(e, true, err);
             }
         }
         return new CommandLine(new VitrineCommand())
@@ -158,22 +165,46 @@ public final class VitrineCommand implements Callable<Integer> {
                 .setExpandAtFiles(!List.of(args).contains("--"))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionStrategy(VitrineCommand::execute)
-                .setParameterExceptionHandler((error, ignored) -> {
-                    err.println(sentence(LoginOptions.withoutPassword(error, args)));
-                    return ExitCodes.REJECTED;
-                })
-                .setExecutionExceptionHandler((failure, ignored, result) -> report(failure, err))
+                .setParameterExceptionHandler((error, ignored) ->
+                        reject(
+                                sentence(LoginOptions.withoutPassword(error, args)),
+                                error.getCommandLine().getCommand() instanceof VitrineCommand,
+                                err))
+                .setExecutionExceptionHandler((failure, failed, ignored) ->
+                        report(failure, wantsWindow(failed.getCommand()), err))
                 .execute(args);
     }
 
+    private static boolean wantsWindow(Object command) {
+        return command instanceof VitrineCommand
+                || (command instanceof Play play && play.wantsWindow());
+    }
+
     /// @return the exit code
-    private static int report(Exception failure, PrintWriter err) {
-        if (isUserError(failure)) {
-            err.println(sentence(failure.getMessage()));
-            return ExitCodes.REJECTED;
+    private static int reject(String sentence, boolean wantsWindow, PrintWriter err) {
+        err.println(sentence);
+        if (wantsWindow) {
+            StartFailure.show(sentence);
+        }
+        return ExitCodes.REJECTED;
+    }
+
+    /// @return the exit code
+    private static int report(Throwable failure, boolean wantsWindow, PrintWriter err) {
+        if (failure instanceof UserFacingException) {
+            return reject(sentence(failure.getMessage()), wantsWindow, err);
         }
         err.println("Vitrine failed because of a bug:");
         failure.printStackTrace(err);
+        FailureLog.installed()
+                .ifPresent(log -> {
+                    log.add(Thread.currentThread(), failure);
+                    String where = "The details are in " + log.file() + ".";
+                    err.println(where);
+                    if (wantsWindow) {
+                        StartFailure.showBug(failure, where);
+                    }
+                });
         return ExitCodes.BUG;
     }
 
@@ -192,7 +223,12 @@ public final class VitrineCommand implements Callable<Integer> {
                     "'%s' cannot stand before %s; vitrine %s --help shows how to use it"
                             .formatted(ignored.get(), name, name));
         }
-        return new CommandLine.RunLast().execute(parsed);
+        try {
+            return new CommandLine.RunLast().execute(parsed);
+        } catch (LinkageError e) {
+            // A library is missing or does not fit this system. picocli reports only exceptions.
+            throw new ExecutionException(parsed.asCommandLineList().getLast(), e.toString(), e);
+        }
     }
 
     /// Opens the window, with a recording or a stored cluster if the arguments name one.
@@ -285,18 +321,11 @@ public final class VitrineCommand implements Callable<Integer> {
             return 0;
         }
         spec.commandLine().getOut().println(missing.get() + ", so a lesson plays here as text.");
+        StartFailure.show(sentence(missing.get()));
         Path built = Path.of("target");
         Path pictures = (Files.isDirectory(built) ? built : Path.of("")).resolve(LESSON);
         return spec.commandLine()
                 .execute("play", LESSON, "--headless", "--shots", pictures.toString());
-    }
-
-    /// Whether the message explains a user's mistake. Everything else is a bug.
-    private static boolean isUserError(Exception failure) {
-        return failure instanceof CommandException
-                || failure instanceof LessonFileException
-                || failure instanceof ClusterException
-                || failure instanceof RecordingException;
     }
 
     private static String sentence(@Nullable String message) {

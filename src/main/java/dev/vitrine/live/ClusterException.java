@@ -1,8 +1,10 @@
 package dev.vitrine.live;
 
+import dev.vitrine.failure.UserFacingException;
+
 /// A cluster cannot start, or cannot do what a caller asked. The message is one sentence for the
 /// user.
-public sealed class ClusterException extends RuntimeException permits PortInUseException {
+public sealed class ClusterException extends UserFacingException permits PortInUseException {
     private static final long serialVersionUID = 1L;
 
     public ClusterException(String message) {

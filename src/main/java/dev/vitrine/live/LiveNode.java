@@ -7,6 +7,7 @@ import dev.vitrine.env.Host;
 import dev.vitrine.env.Node;
 import dev.vitrine.env.StorageException;
 import dev.vitrine.event.Event;
+import dev.vitrine.failure.Failures;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.live.NodeStatus.State;
@@ -324,14 +325,25 @@ final class LiveNode {
         try {
             return TimeLimit.get(asked, ANSWER_MS_MAX);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof ClusterException rejected
-                    ? rejected
-                    : new ClusterException("a node failed: " + e.getCause(), e);
+            if (e.getCause() instanceof ClusterException rejected) {
+                throw rejected;
+            }
+            reportUnlessDisk(e.getCause());
+            throw new ClusterException("a node failed: " + e.getCause(), e);
         } catch (TimeoutException e) {
             throw new ClusterException("a node did not answer within " + ANSWER_MS_MAX + " ms", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterException("interrupted while waiting for a node", e);
+        }
+    }
+
+    /// A full or missing disk is no bug.
+    private static void reportUnlessDisk(@Nullable Throwable failure) {
+        if (failure instanceof StorageException) {
+            LOG.error("The disk of a node failed: {}", failure.getMessage());
+        } else if (failure != null) {
+            Failures.report(failure);
         }
     }
 
@@ -393,7 +405,7 @@ final class LiveNode {
                 LOG.error("Node {} failed: {}", config.nodeId(), e.getMessage());
                 ending = Event.Ending.DISK_FAILED;
             } else {
-                LOG.error("Node {} failed", config.nodeId(), e);
+                Failures.report(e);
                 ending = Event.Ending.FAILED;
             }
             detail = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
@@ -516,7 +528,7 @@ final class LiveNode {
                 storage.losePower();
             }
         } catch (RuntimeException e) {
-            LOG.error("Node {} failed to shut down cleanly", config.nodeId(), e);
+            reportUnlessDisk(e);
             told = told.isEmpty() ? String.valueOf(e.getMessage()) : told;
         } finally {
             ports.hold();

@@ -1,7 +1,9 @@
 package dev.vitrine.player;
 
+import dev.vitrine.failure.UserFacingException;
+
 /// The lesson cannot continue. The message says why, as a clause.
-public final class LessonFailedException extends RuntimeException {
+public final class LessonFailedException extends UserFacingException {
     private static final long serialVersionUID = 1L;
 
     LessonFailedException(String sentence) {

@@ -1,7 +1,9 @@
 package dev.vitrine.recording;
 
+import dev.vitrine.failure.UserFacingException;
+
 /// A recording can't be read or written. The message is one sentence for the user.
-public final class RecordingException extends RuntimeException {
+public final class RecordingException extends UserFacingException {
     private static final long serialVersionUID = 1L;
 
     public RecordingException(String message) {

@@ -1,5 +1,6 @@
 package dev.vitrine.run;
 
+import dev.vitrine.failure.Failures;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -9,8 +10,6 @@ import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.recording.Recording;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +19,6 @@ import java.util.List;
 ///
 /// @param snapshot of the same moment as `data`
 public record RecordLookup(RunData data, Snapshot snapshot, Recording recording) {
-    private static final Logger LOG = LoggerFactory.getLogger(RecordLookup.class);
-
     /// @param isRemoved whether compaction has removed it from its log
     public record Found(LoggedRecord record, RecordRow row, boolean isRemoved) {}
 
@@ -46,7 +43,7 @@ public record RecordLookup(RunData data, Snapshot snapshot, Recording recording)
                 }
                 isRemoved |= log.node() == place.node() && offset < log.compactedTo();
             } catch (RuntimeException e) {
-                LOG.debug("Node {} did not answer with a record", log.node(), e);
+                Failures.reportIfBug(e);
             }
         }
         LoggedRecord recorded =

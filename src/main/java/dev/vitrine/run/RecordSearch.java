@@ -1,15 +1,13 @@
 package dev.vitrine.run;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.failure.Failures;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,8 +18,6 @@ import java.util.List;
 /// One search in the partitions of a topic. It reads them in turn, each from its newest records
 /// backwards, so that a limit leaves out the oldest ones.
 public final class RecordSearch {
-    private static final Logger LOG = LoggerFactory.getLogger(RecordSearch.class);
-
     /// A search ends at each of these limits.
     public static final int HITS_MAX = 200;
 
@@ -146,7 +142,7 @@ public final class RecordSearch {
                 rests.add(new Rest(log, from, Math.min(TURN_MAX, more)));
             }
         } catch (RuntimeException e) {
-            LOG.debug("Node {} did not answer a search", log.node(), e);
+            Failures.reportIfBug(e);
             unread.add(log.id());
         }
     }

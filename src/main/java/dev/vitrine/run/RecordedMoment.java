@@ -1,6 +1,7 @@
 package dev.vitrine.run;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.failure.UserFacingException;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.live.LoggedRecord;
 import dev.vitrine.live.LoggedRecords;
@@ -119,7 +120,7 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
     private TopicView topic(TopicPartition id) {
         TopicView topic = snapshot.topic(id.topic());
         if (topic == null) {
-            throw new IllegalStateException("There was no topic " + id.topic() + ".");
+            throw new UserFacingException("There was no topic " + id.topic() + ".");
         }
         return topic;
     }
@@ -128,7 +129,7 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
         PartitionView partition = snapshot.partition(id.topic(), id.partition());
         ReplicaView log = partition == null ? null : partition.log(node);
         if (log == null) {
-            throw new IllegalStateException("Broker " + node + " had no copy of " + id + ".");
+            throw new UserFacingException("Broker " + node + " had no copy of " + id + ".");
         }
         return log;
     }

@@ -1,9 +1,10 @@
 package dev.vitrine.tools;
 
+import dev.vitrine.failure.UserFacingException;
 import dev.vitrine.text.Message;
 
 /// A tool cannot run. The message is for the user, in whole sentences.
-public final class ToolException extends RuntimeException {
+public final class ToolException extends UserFacingException {
     private static final long serialVersionUID = 1L;
 
     private final transient Message sentence;

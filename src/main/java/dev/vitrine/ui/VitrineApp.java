@@ -8,18 +8,16 @@ import javafx.stage.Screen;
 import javafx.stage.Stage;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The JavaFX application. [WindowLauncher] starts it.
 public final class VitrineApp extends Application {
-    private static final Logger LOG = LoggerFactory.getLogger(VitrineApp.class);
-
     private @Nullable VitrineWindow window;
 
     @Override
     public void start(Stage stage) {
-        keepQuietAtShutdown(Thread.currentThread());
+        Thread.currentThread()
+                .setUncaughtExceptionHandler((_, error) -> JavaFxErrors.report(error));
+        SystemDescription.findRenderer();
         VitrineWindow opened =
                 new VitrineWindow(
                         WindowLauncher.opening(),
@@ -29,15 +27,6 @@ public final class VitrineApp extends Application {
         ScreenFit.onOpening(stage, Screen.getPrimary().getVisualBounds());
         opened.open(stage);
         WindowLauncher.shown();
-    }
-
-    /// After Ctrl+C, JavaFX ends its renderer, and then prints a stack trace for the next frame.
-    private static void keepQuietAtShutdown(Thread javaFx) {
-        Runnable quiet =
-                () ->
-                        javaFx.setUncaughtExceptionHandler((_, failure) ->
-                                LOG.debug("A frame failed during the shutdown", failure));
-        Runtime.getRuntime().addShutdownHook(new Thread(quiet, "vitrine-quiet"));
     }
 
     @Override

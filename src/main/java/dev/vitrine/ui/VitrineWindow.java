@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.failure.FailureLog;
 import dev.vitrine.lesson.Action.AddBroker;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.text.Language;
@@ -422,6 +423,7 @@ public final class VitrineWindow implements AutoCloseable {
     /// Shows the window and starts the cluster.
     void open(Stage on) {
         show(on);
+        FailureLog.installed().ifPresent(log -> FailureNotices.follow(log, regions.root()));
         new FirstRun(lessons, sessions, layout, runFiles, bar, preferences, course::show)
                 .start(options);
         follower.onTick();

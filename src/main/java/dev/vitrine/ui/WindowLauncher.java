@@ -18,6 +18,8 @@ public final class WindowLauncher {
 
     private static volatile Runnable onShown = () -> {};
 
+    private static volatile boolean wasShown;
+
     private WindowLauncher() {}
 
     /// @param action runs on the JavaFX thread when the window has opened
@@ -25,7 +27,12 @@ public final class WindowLauncher {
         onShown = action;
     }
 
+    public static boolean wasShown() {
+        return wasShown;
+    }
+
     static void shown() {
+        wasShown = true;
         onShown.run();
     }
 
@@ -65,6 +72,7 @@ public final class WindowLauncher {
     /// Opens the window with anything else.
     public static void launch(StartOptions with) {
         opening = with;
+        JavaFxErrors.install();
         Application.launch(VitrineApp.class);
     }
 

@@ -1,7 +1,9 @@
 package dev.vitrine.workload;
 
+import dev.vitrine.failure.UserFacingException;
+
 /// A client can't start, or can't do what was requested. The message is one sentence for the user.
-public final class WorkloadException extends RuntimeException {
+public final class WorkloadException extends UserFacingException {
     private static final long serialVersionUID = 1L;
 
     public WorkloadException(String message) {

@@ -43,6 +43,8 @@ final class TextsTest {
                     "HeadlessDrawing",
                     "NamedElements",
                     "ReferenceCheck",
+                    "SystemDescription",
+                    "JavaFxErrors",
                     "Appearance");
 
     /// Names in recordings and lessons, which are compared but not shown.

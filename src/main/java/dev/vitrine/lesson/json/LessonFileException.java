@@ -1,8 +1,10 @@
 package dev.vitrine.lesson.json;
 
+import dev.vitrine.failure.UserFacingException;
+
 /// A mistake in a lesson file. The message starts with file, line and column, and says what was
 /// found and what is allowed.
-public final class LessonFileException extends RuntimeException {
+public final class LessonFileException extends UserFacingException {
     private static final long serialVersionUID = 1L;
 
     private final int line;

@@ -1,6 +1,7 @@
 package dev.vitrine.player.replay;
 
 import dev.vitrine.config.BrokerSettings;
+import dev.vitrine.failure.UserFacingException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.Expectation.When;
@@ -43,8 +44,8 @@ public final class LessonFromSession {
     /// @param timings the timings of the run
     /// @param untilMs later actions are left out
     /// @param past returns the state of the run at a time
-    /// @throws IllegalArgumentException with one sentence if there are no actions, or too many for
-    ///   a file
+    /// @throws UserFacingException with one sentence if there are no actions, or too many for a
+    ///   file
     public static String write(
             String title,
             String level,
@@ -55,10 +56,10 @@ public final class LessonFromSession {
             LongFunction<Snapshot> past) {
         List<Done> entries = actionLog.actionsUntil(untilMs);
         if (entries.isEmpty()) {
-            throw new IllegalArgumentException("you have not done anything yet at that point");
+            throw new UserFacingException("you have not done anything yet at that point");
         }
         if (actionLog.fullAtMs() <= untilMs) {
-            throw new IllegalArgumentException("the action log was already full at that point");
+            throw new UserFacingException("the action log was already full at that point");
         }
         Lesson replay = SessionReplay.of(bare(topology), actionLog, untilMs, past).lesson();
         Lesson again =
@@ -77,7 +78,7 @@ public final class LessonFromSession {
                         null);
         String text = LessonWriter.write(describe(again, entries, untilMs, past));
         if (text.getBytes(StandardCharsets.UTF_8).length > LessonReader.FILE_BYTES_MAX) {
-            throw new IllegalArgumentException("these are too many actions for one lesson");
+            throw new UserFacingException("these are too many actions for one lesson");
         }
         return text;
     }

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.common;
 
+import dev.vitrine.failure.Failures;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +68,7 @@ public final class Commands implements AutoCloseable {
                     window.execute(() -> then.accept(value));
                 } catch (RuntimeException | Error e) {
                     // The caller waits for a result, so every failure must reach it.
-                    LOG.debug("A command failed", e);
+                    Failures.reportIfBug(e);
                     window.execute(() -> failed.accept(describe(e)));
                 }
             });

@@ -79,7 +79,8 @@ public final class WindowPreferences {
         return new WindowPreferences(null);
     }
 
-    private static Path folder() {
+    /// Where Vitrine keeps the settings and the error log of this user.
+    public static Path folder() {
         Path home = Path.of(System.getProperty("user.home", "."));
         OperatingSystem system = OperatingSystem.current();
         Map<String, String> environment = System.getenv();

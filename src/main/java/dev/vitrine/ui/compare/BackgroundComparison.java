@@ -2,11 +2,9 @@ package dev.vitrine.ui.compare;
 
 import dev.vitrine.compare.Comparison;
 import dev.vitrine.compare.ComparisonTable;
+import dev.vitrine.failure.Failures;
 
 import javafx.application.Platform;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 
@@ -21,7 +19,6 @@ final class BackgroundComparison {
         void onFailure(String why);
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(BackgroundComparison.class);
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
     private final Thread thread;
@@ -44,7 +41,7 @@ final class BackgroundComparison {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.debug("A comparison failed", e);
+            Failures.reportIfBug(e);
             tell(() -> listener.onFailure(String.valueOf(e.getMessage())));
         }
     }

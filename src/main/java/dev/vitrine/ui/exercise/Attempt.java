@@ -5,6 +5,7 @@ import dev.vitrine.exercise.ProgramCommand;
 import dev.vitrine.exercise.ProgramEvent;
 import dev.vitrine.exercise.TestListener;
 import dev.vitrine.exercise.TestResult;
+import dev.vitrine.failure.Failures;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.run.LiveRun;
@@ -67,7 +68,7 @@ final class Attempt implements AutoCloseable {
         } catch (InterruptedException e) {
             LOG.debug("The tests were stopped", e);
         } catch (RuntimeException e) {
-            LOG.debug("The tests could not run", e);
+            Failures.reportIfBug(e);
             later(() -> finish(e));
         } finally {
             ended.complete(null);

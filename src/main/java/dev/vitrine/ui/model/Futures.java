@@ -1,17 +1,14 @@
 package dev.vitrine.ui.model;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.vitrine.failure.Failures;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// Runs the last callback of a future, and logs an exception that the callback throws.
+/// Runs the last callback of a future, and reports an exception that the callback throws.
 /// [CompletableFuture#whenComplete] would keep it in another future, which nobody reads.
 public final class Futures {
-    private static final Logger LOG = LoggerFactory.getLogger(Futures.class);
-
     private Futures() {}
 
     /// @param then receives the value or the failure; the other one is null
@@ -22,7 +19,7 @@ public final class Futures {
                             return true;
                         })
                 .exceptionally(thrown -> {
-                    LOG.error("A callback failed", thrown);
+                    Failures.report(thrown);
                     return false;
                 });
     }

@@ -2,6 +2,7 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
+import dev.vitrine.failure.Failures;
 import dev.vitrine.live.EventHub;
 import dev.vitrine.live.Subscription;
 import dev.vitrine.projection.Projector;
@@ -193,8 +194,7 @@ final class Pulse extends AnimationTimer {
         dropped = from.dropped();
         Refusal before = projector.newestRefusal();
         for (Event event : news) {
-            projector.apply(event);
-            travel.add(event);
+            apply(event);
             if (isInterNode(event)) {
                 hasInterNodeEvents = true;
             } else {
@@ -205,6 +205,16 @@ final class Pulse extends AnimationTimer {
         Refusal newest = projector.newestRefusal();
         if (newest != null && !newest.equals(before)) {
             onRefusal.accept(newest);
+        }
+    }
+
+    /// After a bug in a fold, the other events must still be applied, and each only once.
+    private void apply(Event event) {
+        try {
+            travel.add(event);
+            projector.apply(event);
+        } catch (RuntimeException e) {
+            Failures.report(e);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.vitrine.ui.run;
 
-import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.fault.Fault;
@@ -199,7 +198,7 @@ public final class Session implements AutoCloseable {
     /// @param failed called there when the player fails with an internal error
     public void play(Audience audience, Consumer<Throwable> failed) {
         Player plays = player().orElseThrow();
-        inBackground(plays.lesson().title(), () -> plays.play(audience), failed);
+        inBackground(() -> plays.play(audience), failed);
     }
 
     /// Waits in the background until the cluster of free play is ready.
@@ -208,7 +207,6 @@ public final class Session implements AutoCloseable {
     /// @param failed called there after an internal error
     public void checkStart(Consumer<String> notReady, Consumer<Throwable> failed) {
         inBackground(
-                english("Free play"),
                 () -> {
                     try {
                         awaitReady();
@@ -221,11 +219,9 @@ public final class Session implements AutoCloseable {
                 failed);
     }
 
-    private synchronized void inBackground(
-            String title, SessionThread.Task task, Consumer<Throwable> failed) {
+    private synchronized void inBackground(SessionThread.Task task, Consumer<Throwable> failed) {
         SessionThread begun =
                 new SessionThread(
-                        title,
                         task,
                         fault -> {
                             replaying = false;

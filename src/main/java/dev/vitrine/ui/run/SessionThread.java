@@ -1,29 +1,23 @@
 package dev.vitrine.ui.run;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.vitrine.failure.Failures;
 
 import java.util.function.Consumer;
 
 /// Runs a task of a session, such as its lesson, until the task ends or the window leaves the
 /// session.
 final class SessionThread implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SessionThread.class);
-
     interface Task {
         void run() throws InterruptedException;
     }
 
-    private final String title;
     private final Task task;
     private final Consumer<Throwable> failed;
     private final Thread thread;
     private volatile boolean isClosed;
 
-    /// @param title names the task in the log
     /// @param failed called on that thread when the task fails with an internal error
-    SessionThread(String title, Task task, Consumer<Throwable> failed) {
-        this.title = title;
+    SessionThread(Task task, Consumer<Throwable> failed) {
         this.task = task;
         this.failed = failed;
         this.thread = new Thread(this::run, "lesson");
@@ -42,7 +36,7 @@ final class SessionThread implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             // The window waits for the task, so every failure must reach it.
             if (!isClosed) {
-                LOG.error("\"{}\" stopped with an internal error", title, e);
+                Failures.report(e);
             }
             failed.accept(e);
         }

@@ -1,7 +1,9 @@
 package dev.vitrine.ui.web;
 
+import dev.vitrine.failure.UserFacingException;
+
 /// A page would be too large for a browser. The message tells the user what to do.
-public final class PageTooLargeException extends RuntimeException {
+public final class PageTooLargeException extends UserFacingException {
     private static final long serialVersionUID = 1L;
 
     PageTooLargeException(String advice) {

@@ -1,0 +1,37 @@
+package dev.vitrine.ui.panel;
+
+import static dev.vitrine.text.Texts.english;
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.failure.FailureLog;
+import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.LiveText;
+
+import javafx.fxml.FXML;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
+import javafx.scene.layout.VBox;
+
+import java.util.Map;
+
+/// Says that Vitrine had an unexpected error. It stays until the user closes it, and the rest of
+/// the window goes on working.
+@SuppressWarnings("NullAway.Init")
+public final class FailureNotice extends VBox {
+    @FXML private Label file;
+    @FXML private Button copy;
+    @FXML private Button close;
+
+    /// @param onClose removes the notice
+    public FailureNotice(FailureLog log, Runnable onClose) {
+        Fxml.load("failure-notice.fxml", this);
+        LiveText.keep(file.textProperty(), () -> say("The details are in %s.", log.file()));
+        copy.setOnAction(_ -> {
+            Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, log.details()));
+            LiveText.setText(copy, english("Copied"));
+        });
+        close.setOnAction(_ -> onClose.run());
+    }
+}
