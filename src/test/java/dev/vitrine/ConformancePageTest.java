@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -21,8 +22,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// The page about conformance matches the tables of the conformance run. `mvn test
-/// -Dtest=ConformancePageTest -Dconformance=write` updates it.
+/// The page about conformance matches the tables of the conformance run. `mvn -q test -Dwrite`
+/// updates it.
+@Tag(Generated.WRITES)
 class ConformancePageTest {
     private static final Path PAGE = Path.of("src/docs/CONFORMANCE.md");
     private static final Path TABLES = Path.of("src/conformance/resources/conformance");
@@ -44,12 +46,7 @@ class ConformancePageTest {
     @Test
     void pageMatchesTheTables() throws IOException {
         String page = page();
-        if ("write".equals(System.getProperty("conformance"))) {
-            Files.writeString(PAGE, page);
-        }
-        assertThat(PAGE)
-                .as("mvn test -Dtest=ConformancePageTest -Dconformance=write writes it anew")
-                .hasContent(page);
+        Generated.check(PAGE, page);
     }
 
     @Test
@@ -93,7 +90,7 @@ class ConformancePageTest {
                 - `-Dconformance.kafka=HOST:PORT,HOST:PORT,HOST:PORT` uses Kafka brokers that are already running.
 
                 This page is generated from the scripts:
-                `mvn test -Dtest=ConformancePageTest -Dconformance=write`.
+                `mvn -q test -Dwrite`.
 
                 ## Known differences
 

@@ -6,6 +6,7 @@ import static dev.vitrine.log.StepBudget.TASKS_MAX;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.Event;
 import dev.vitrine.log.InvalidRecordsException;
 import dev.vitrine.log.LargeLogs;
@@ -26,6 +27,7 @@ import java.util.function.LongSupplier;
 
 /// Logs that are too large, or too many, to recover, delete or flush in one step.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LargeLogsTest extends WithOneNode {
     private static final int BATCH_BYTES = 1 << 16;
     private static final int BATCHES = 4 * BYTES_MAX / BATCH_BYTES;

@@ -58,7 +58,7 @@ final class ProtocolPage {
           Clients notice no difference, and brokers can be added.
 
         The page is generated from the handlers of a node, like the answer to `ApiVersions`:
-        `mvn test -Dtest=ProtocolPageTest -Dprotocol=write`.
+        `mvn -q test -Dwrite`.
 
         ## The listener for clients
 

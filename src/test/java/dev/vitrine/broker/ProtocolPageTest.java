@@ -2,6 +2,7 @@ package dev.vitrine.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
 import dev.vitrine.broker.api.ApiSupport;
 import dev.vitrine.broker.api.ControllerEndpoint;
 import dev.vitrine.config.Settings;
@@ -10,6 +11,7 @@ import dev.vitrine.env.Listener;
 import dev.vitrine.log.MemoryStorage;
 
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -22,8 +24,9 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The page about the protocol says what a node's handlers say. `mvn test -Dtest=ProtocolPageTest
-/// -Dprotocol=write` writes it anew.
+/// The page about the protocol says what a node's handlers say. `mvn -q test -Dwrite` writes it
+/// anew.
+@Tag(Generated.WRITES)
 class ProtocolPageTest {
     private static final Path PAGE = Path.of("src/docs/PROTOCOL.md");
 
@@ -56,12 +59,7 @@ class ProtocolPageTest {
                                 node.supportedApis(Listener.BROKER),
                                 node.supportedApis(Listener.CONTROLLER))
                         .text();
-        if ("write".equals(System.getProperty("protocol"))) {
-            Files.writeString(PAGE, page);
-        }
-        assertThat(PAGE)
-                .as("mvn test -Dtest=ProtocolPageTest -Dprotocol=write writes it anew")
-                .hasContent(page);
+        Generated.check(PAGE, page);
     }
 
     @Test

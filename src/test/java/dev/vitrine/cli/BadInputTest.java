@@ -3,6 +3,7 @@ package dev.vitrine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Main;
+import dev.vitrine.Sweep;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterConfig;
 
@@ -113,6 +114,7 @@ class BadInputTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void withoutADisplayAnotherCommandIsNamed() throws Exception {
         String run = "src/test/resources/released/run.vitrine";
         ProcessBuilder builder =
@@ -181,6 +183,7 @@ class BadInputTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void serveStopsCleanlyOnSigterm() throws Exception {
         Path data = folder.resolve("data");
         Path temporary = Files.createDirectory(folder.resolve("temporary"));
@@ -201,6 +204,7 @@ class BadInputTest {
     /// A folder that was opened by its name is not deleted.
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void nextStartDeletesOnlyTheFolderOfAKilledRun() throws Exception {
         Served.alone(folder).kill();
         Path named = folders(folder).getFirst();
@@ -236,6 +240,7 @@ class BadInputTest {
     /// A line that is cut off could have another meaning.
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void lineThatIsTooLongIsRejected() throws Exception {
         try (Served served = new Served(folder)) {
             served.awaitReady();
@@ -249,6 +254,7 @@ class BadInputTest {
     /// If the command waited for the broker, it would never read the line that resumes time.
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void serveAnswersAtOnceWhenABrokerIsStoppedWhileTimeIsPaused() throws Exception {
         try (Served served = new Served(folder)) {
             served.awaitReady();

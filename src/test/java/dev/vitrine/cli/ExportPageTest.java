@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.Event;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.recording.Recording;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 
 /// `export --html`, with each page in Chromium.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ExportPageTest {
     private static final String MARKUP = "</script><img src=x>'\"$&🍕";
 

@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.ui.draw.PictureDifference;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +25,7 @@ import javax.imageio.ImageIO;
 /// `play --shots` and `play --compare`. The template names no replicas and shows all labels, so its
 /// pictures show where the controller has placed the partition, and which node is the controller.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class PlayPicturesTest {
     private static final Path LESSON = Path.of("scenarios", "template.json");
     private static final int WIDTH = 1_280;

@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.file.LessonReader;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 /// collection.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it stops a process with a signal")
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class StoppedProcessTest {
     private static final int STOPPED_SECONDS = 20;
 

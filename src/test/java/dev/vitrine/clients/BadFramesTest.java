@@ -3,6 +3,7 @@ package dev.vitrine.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.Event;
 import dev.vitrine.live.NodeStatus;
 import dev.vitrine.live.Subscription;
@@ -45,6 +46,7 @@ import java.util.Map;
 
 /// What comes in that no client of Kafka's would send costs its own connection at most.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class BadFramesTest {
     private LiveCluster kafka;
     private KafkaProducer<String, String> producer;

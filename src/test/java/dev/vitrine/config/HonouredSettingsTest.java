@@ -7,6 +7,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
+import dev.vitrine.Sweep;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +19,7 @@ import java.util.TreeSet;
 /// The tables mark the settings that the engine implements. A setting must be marked if the code of
 /// another package reads it, directly or as the default of a topic or group setting.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class HonouredSettingsTest {
     private static final JavaClasses CLASSES =
             new ClassFileImporter().importPath(Path.of("target", "classes"));

@@ -3,6 +3,7 @@ package dev.vitrine.exercise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 
 import org.junit.jupiter.api.AfterAll;
@@ -33,7 +34,12 @@ import java.util.stream.Stream;
 final class VerdictsTest {
     private static final int RUNS = Integer.getInteger("runs", 1);
     private static final int AT_ONCE = Integer.getInteger("atOnce", 8);
-    private static final Pattern CHOSEN = Pattern.compile(System.getProperty("programs", ""));
+
+    /// A right and a wrong program of each exercise. Python starts faster than Java.
+    private static final String PART = "/(right|acks_one|commit_first|no_transaction|no_key)\\.py";
+
+    private static final Pattern CHOSEN =
+            Pattern.compile(System.getProperty("programs", Sweep.of("", PART)));
 
     @TempDir private static Path work;
 

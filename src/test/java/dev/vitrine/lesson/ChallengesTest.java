@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.player.Audience;
@@ -52,11 +53,10 @@ final class ChallengesTest {
 
     @TestFactory
     Stream<DynamicTest> testFindsWhatIsWrong() throws IOException {
-        List<String> wanted = List.of(System.getProperty("lessons", "").split(","));
         List<DynamicTest> tests = new ArrayList<>();
         attempts()
                 .forEach((id, attempts) -> {
-                    if (wanted.contains("") || wanted.contains(id)) {
+                    if (Sweep.has(id)) {
                         Lesson lesson = SHIPPED.open(SHIPPED.find(id).orElseThrow());
                         for (Attempt each : attempts) {
                             Future<Outcome> played =

@@ -2,6 +2,8 @@ package dev.vitrine.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Rehearsal;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Future;
 
@@ -28,7 +31,8 @@ final class HurriedLessonsTest {
 
     @TestFactory
     List<DynamicTest> everyLessonHasTheSameFactsHurriedAndInRealTime() {
-        return Mutations.filesWithChallenges().stream()
+        return Sweep.lessons(new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH))
+                .stream()
                 .map(LessonReader::read)
                 .map(lesson -> {
                     Future<Outcome> real = play(lesson, false);

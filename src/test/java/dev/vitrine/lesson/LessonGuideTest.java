@@ -2,6 +2,7 @@ package dev.vitrine.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.FaultVerb;
 import dev.vitrine.lesson.expression.Function;
@@ -10,6 +11,7 @@ import dev.vitrine.lesson.file.LessonSchema;
 import dev.vitrine.lesson.file.ObjectSchema;
 import dev.vitrine.projection.Projector;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -19,8 +21,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The guide for authors of lessons matches the code. `mvn test -Dtest=LessonGuideTest
-/// -Dguide=write` updates its tables of functions, actions and faults.
+/// The guide for authors of lessons matches the code. `mvn -q test -Dwrite` updates its tables of
+/// functions, actions and faults.
+@Tag(Generated.WRITES)
 final class LessonGuideTest {
     private static final Path PAGE = Path.of("scenarios", "README.md");
 
@@ -70,12 +73,7 @@ final class LessonGuideTest {
                 found.substring(0, found.indexOf(begin) + begin.length())
                         + table
                         + found.substring(found.indexOf("<!-- end of " + name + " -->\n"));
-        if ("write".equals(System.getProperty("guide"))) {
-            Files.writeString(PAGE, right);
-        }
-        assertThat(PAGE)
-                .as("mvn test -Dtest=LessonGuideTest -Dguide=write writes it anew")
-                .hasContent(right);
+        Generated.check(PAGE, right);
     }
 
     private static String actions() {

@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-import dev.vitrine.lesson.file.LessonReader;
-import dev.vitrine.player.Rehearsal;
+import dev.vitrine.Generated;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.EventHub;
+import dev.vitrine.player.Player;
+import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.ui.StepsOnStage;
+import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.still.ReferenceCheck;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -21,11 +28,14 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /// Plays every shipped lesson and the template once, each on its own cluster, and then presses its
-/// controls. `-Dlessons=epochs,racks` selects lessons.
+/// controls. The same play checks the facts and the pictures on a small laptop.
+/// `-Dlessons=epochs,racks` selects lessons.
 final class LessonsTest {
     private static final Path SCENARIOS = Path.of("scenarios");
 
@@ -38,36 +48,43 @@ final class LessonsTest {
     private static final Path ANSWERS = Path.of("src/test/resources/lessons/answers.json");
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Rehearsal REHEARSAL = new Rehearsal(AT_ONCE);
+    private static final LessonLibrary SHIPPED =
+            new LessonLibrary(SCENARIOS, LessonLibrary.ENGLISH);
+    private static final ExecutorService PLAYERS = Executors.newFixedThreadPool(AT_ONCE);
     private static final Map<Lesson, Future<Outcome>> PLAYED = new LinkedHashMap<>();
     private static final Map<String, StepsOnStage> STAGES = new ConcurrentHashMap<>();
 
     @BeforeAll
     static void begin() {
+        HeadlessDrawing.start();
         Stream<Path> others =
                 IS_WHOLE
                         ? Stream.of("template.json", "welcome.json").map(SCENARIOS::resolve)
                         : Stream.of();
         Stream.concat(Mutations.files().stream(), others)
-                .map(LessonReader::read)
-                .forEach(lesson -> PLAYED.put(lesson, play(lesson)));
+                .map(SHIPPED::open)
+                .forEach(lesson -> PLAYED.put(lesson, PLAYERS.submit(() -> play(lesson))));
     }
 
-    private static Future<Outcome> play(Lesson lesson) {
-        return REHEARSAL.play(
-                lesson,
-                lesson.timings(),
-                player -> {
-                    player.setTriesControls(true);
-                    StepsOnStage steps = new StepsOnStage(player);
-                    STAGES.put(lesson.id(), steps);
-                    return steps;
-                });
+    private static Outcome play(Lesson lesson) throws InterruptedException {
+        EventHub hub = new EventHub();
+        try (SnapshotFeed feed = new SnapshotFeed(hub);
+                Player player =
+                        Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
+            player.setHurrying(true);
+            player.setTriesControls(true);
+            StepsOnStage steps = new StepsOnStage(player);
+            STAGES.put(lesson.id(), steps);
+            return lesson.hasReferences()
+                    ? ReferenceCheck.playOnLaptop(player, steps, feed, SHIPPED, steps.faults()::add)
+                    : player.play(steps);
+        }
     }
 
     @AfterAll
     static void end() {
-        REHEARSAL.close();
+        PLAYERS.shutdownNow();
+        PLAYERS.close();
     }
 
     @TestFactory
@@ -101,13 +118,14 @@ final class LessonsTest {
 
     /// Facts do not check the answers, so this test does.
     @Test
+    @Tag(Generated.WRITES)
     void rightAnswersAreTheExpectedOnes() throws Exception {
         Map<String, Map<String, String>> found = new LinkedHashMap<>();
         for (Map.Entry<Lesson, Future<Outcome>> each : PLAYED.entrySet()) {
             found.put(each.getKey().id(), each.getValue().get().answers());
         }
         Map<String, Map<String, String>> expected = read();
-        if (System.getProperty("answers", "").equals("write")) {
+        if (Generated.isWriting()) {
             Map<String, Map<String, String>> all = IS_WHOLE ? new LinkedHashMap<>() : expected;
             all.putAll(found);
             write(all);
@@ -116,9 +134,7 @@ final class LessonsTest {
         if (!IS_WHOLE) {
             expected.keySet().retainAll(found.keySet());
         }
-        assertThat(found)
-                .as("mvn test -Dtest=LessonsTest -Danswers=write writes them down")
-                .isEqualTo(expected);
+        assertThat(found).as(Generated.HINT).isEqualTo(expected);
     }
 
     private static Map<String, Map<String, String>> read() throws IOException {

@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The contents of `lessons/mutations.json`, by the id of the lesson.
@@ -53,18 +52,11 @@ record Mutations(Map<String, Mutations.OfLesson> lessons) {
     /// The lessons of the library; with `-Dlessons=first-record,epochs` only those.
     /// [ChallengesTest] plays the challenges.
     static List<Path> files() {
-        return selected(file -> !SHIPPED.read(file).isChallenge());
-    }
-
-    /// The same with the challenges.
-    static List<Path> filesWithChallenges() {
-        return selected(_ -> true);
-    }
-
-    private static List<Path> selected(Predicate<Path> byDefault) {
         String wanted = System.getProperty("lessons", "");
         return wanted.isEmpty()
-                ? SHIPPED.files().stream().filter(byDefault).toList()
+                ? SHIPPED.files().stream()
+                        .filter(file -> !SHIPPED.read(file).isChallenge())
+                        .toList()
                 : Stream.of(wanted.split(",")).flatMap(id -> SHIPPED.find(id).stream()).toList();
     }
 

@@ -2,6 +2,8 @@ package dev.vitrine.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonReader;
 
 import org.junit.jupiter.api.AfterAll;
@@ -24,8 +26,8 @@ import java.util.stream.Stream;
 /// Shows that facts can fail: it changes what happens in a lesson, and exactly the affected facts
 /// must fail.
 ///
-/// One change of each lesson is played; `-Dmutations=all` plays all, and `-Dmutations=write` first
-/// completes `lessons/mutations.json`. `-Dlessons=epochs,racks` selects lessons.
+/// One change of each lesson is played; `-Dmutations=all` plays all, and `-Dwrite` first completes
+/// `lessons/mutations.json`. `-Dlessons=epochs,racks` selects lessons.
 final class MutationsTest {
     private static final String WANTED = System.getProperty("mutations", "");
 
@@ -33,7 +35,7 @@ final class MutationsTest {
 
     @BeforeAll
     static void complete() throws Exception {
-        if (WANTED.equals("write")) {
+        if (Generated.isWriting()) {
             Mutations.read().completed().write();
         }
     }
@@ -53,9 +55,7 @@ final class MutationsTest {
                                 lesson.id(),
                                 () ->
                                         assertThat(mutations.of(lesson).unseen())
-                                                .as(
-                                                        "mvn test -Dtest=MutationsTest"
-                                                                + " -Dmutations=write tries them")
+                                                .as("mvn -q test -Dwrite tries them")
                                                 .containsExactlyElementsOf(
                                                         Mutations.unseen(
                                                                 lesson,
@@ -64,6 +64,7 @@ final class MutationsTest {
 
     /// A step or a fact that is taken out of a lesson must also leave the file of changes.
     @Test
+    @Tag(Generated.WRITES)
     void changesNameOnlyFactsThatTheirLessonHas() throws IOException {
         Mutations mutations = Mutations.read();
         for (Path file : Mutations.files()) {
@@ -82,6 +83,9 @@ final class MutationsTest {
         List<DynamicTest> tests = new ArrayList<>();
         for (Path file : Mutations.files()) {
             Lesson lesson = LessonReader.read(file);
+            if (!Sweep.has(lesson.id())) {
+                continue;
+            }
             String text = Files.readString(file);
             mutations.of(lesson).changes().stream()
                     .limit(WANTED.equals("all") ? Long.MAX_VALUE : 1)

@@ -2,6 +2,8 @@ package dev.vitrine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
+
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -25,6 +27,7 @@ import java.util.stream.LongStream;
 /// Compacted logs under chance: a compacted log keeps the last value of every key, at its offset,
 /// and in order, through kills and losses of power in the middle of whatever it does.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class CompactionModelTest {
     private static final int STEPS = 120;
     private static final int KEYS = 12;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.FaultTemplate;
@@ -91,12 +92,8 @@ final class KilledBeforehandTest {
     }
 
     private static List<Lesson> lessons() {
-        String wanted = System.getProperty("lessons", "");
-        Stream<Path> files =
-                wanted.isEmpty()
-                        ? SHIPPED.files().stream()
-                        : Stream.of(wanted.split(",")).flatMap(id -> SHIPPED.find(id).stream());
-        return files.map(SHIPPED::read)
+        return Sweep.lessons(SHIPPED).stream()
+                .map(SHIPPED::read)
                 .filter(lesson -> !lesson.isChallenge())
                 .filter(lesson ->
                         steps(lesson).values().stream()

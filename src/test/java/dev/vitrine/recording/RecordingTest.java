@@ -2,6 +2,7 @@ package dev.vitrine.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.live.LoggedRecord;
@@ -42,6 +43,7 @@ class RecordingTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     @Tag("computes")
     void everyTenthMomentIsAsItWasThenAlsoInAFile(@TempDir Path folder) throws Exception {
         Storm storm = new Storm(10_000, recording);

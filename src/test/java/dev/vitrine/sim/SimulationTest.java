@@ -3,7 +3,9 @@ package dev.vitrine.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.vitrine.Generated;
 import dev.vitrine.SealedRecords;
+import dev.vitrine.Sweep;
 import dev.vitrine.event.ShareChange;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.sim.checks.CoverageCounts;
@@ -48,12 +50,13 @@ final class SimulationTest {
 
     private static final String PLANTED_BUGS = "src/test/resources/planted-bugs.csv";
 
-    /// The seeds that `-Dseeds=write` has found. They are written when the file is no longer read.
+    /// The seeds that `-Dwrite` has found. They are written when the file is no longer read.
     private static final Map<PlantedBug, Long> FOUND = new ConcurrentHashMap<>();
 
     @Test
     @Tag("slow")
     @Tag("computes")
+    @Tag(Sweep.ONLY_WHOLE)
     void clustersUnderFaultsKeepTheirPromises() throws Exception {
         CoverageCounts.Totals totals = CoverageCounts.Totals.NONE;
         Set<String> faults = new TreeSet<>();
@@ -88,6 +91,7 @@ final class SimulationTest {
     @Test
     @Tag("slow")
     @Tag("computes")
+    @Tag(Sweep.ONLY_WHOLE)
     void shareGroupsUnderFaultsKeepTheirPromises() throws Exception {
         long first = ShareOptions.FIRST_SEED;
         assertThat(runAll(LongStream.range(first, first + SHARE_SEEDS).boxed().toList()))
@@ -142,6 +146,7 @@ final class SimulationTest {
     @Test
     @Tag("slow")
     @Tag("computes")
+    @Tag(Sweep.ONLY_WHOLE)
     void theSameSeedMakesTheSameRunInAnotherJvm() throws Exception {
         Process there =
                 new ProcessBuilder(
@@ -165,20 +170,21 @@ final class SimulationTest {
         }
     }
 
-    /// A new fault or a change to the engine changes what each seed does. `-Dseeds=write` replaces
-    /// the seeds that no longer catch their bug.
+    /// A new fault or a change to the engine changes what each seed does. `-Dwrite` replaces the
+    /// seeds that no longer catch their bug.
     @ParameterizedTest
     @CsvFileSource(files = PLANTED_BUGS, delimiter = '|')
     @Tag("slow")
     @Tag("computes")
+    @Tag(Generated.WRITES)
     void aPlantedBugIsCaughtByItsInvariant(PlantedBug bug, String seeds, String invariant) {
         String[] ends = seeds.split("\\.\\.");
         if (LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[1]))
                 .anyMatch(seed -> catches(seed, bug, invariant))) {
             return;
         }
-        if (!"write".equals(System.getProperty("seeds"))) {
-            fail("Seeds %s no longer catch %s. -Dseeds=write looks for another seed.", seeds, bug);
+        if (!Generated.isWriting()) {
+            fail("Seeds %s no longer catch %s. -Dwrite looks for another seed.", seeds, bug);
         }
         long first =
                 Long.parseLong(ends[0]) < ShareOptions.FIRST_SEED ? 1 : ShareOptions.FIRST_SEED;

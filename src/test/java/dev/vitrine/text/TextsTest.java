@@ -8,9 +8,11 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import dev.vitrine.Generated;
 import dev.vitrine.ui.model.Limits;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,14 +115,14 @@ final class TextsTest {
                 .forEach((text, place) -> texts.putIfAbsent(text, place.split("\\.")[0]));
     }
 
-    /// `-Dphrases=write` removes the texts that are gone, and adds the new ones without a
-    /// translation.
+    /// `-Dwrite` removes the texts that are gone, and adds the new ones without a translation.
     @Test
+    @Tag(Generated.WRITES)
     void germanTranslatesAllTextsAndNoOthers() throws IOException {
         Map<String, String> texts = texts();
         texts.put(Language.PLURAL_RULES, "Language");
         Map<String, String> german = read(GERMAN);
-        if ("write".equals(System.getProperty("phrases"))) {
+        if (Generated.isWriting()) {
             german.keySet().retainAll(texts.keySet());
             texts.keySet().forEach(text -> german.putIfAbsent(text, ""));
             DefaultPrettyPrinter lines =

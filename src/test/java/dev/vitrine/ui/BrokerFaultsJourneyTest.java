@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -24,6 +25,7 @@ import java.util.Objects;
 /// Every fault of a broker by hand: with a key, on its card or in the inspector. Each is in effect
 /// in the engine and seen on the stage.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class BrokerFaultsJourneyTest {
     private static OpenWindow open;
 

@@ -1,7 +1,6 @@
 package dev.vitrine.ui;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.vitrine.Generated;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
@@ -17,14 +16,13 @@ import javafx.scene.image.Image;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// The picture of a challenge whose test has failed. After a change to the challenge, `mvn test
-/// -Dtest=ChallengeGoldenTest -Dmoments=write -Dgoldens=write` records it again.
+/// The picture of a challenge whose test has failed.
 @Tag("slow")
+@Tag(Generated.WRITES)
 final class ChallengeGoldenTest {
     private static final String ID = "challenge-lost-payments";
     private static final Path RUNS = Path.of("src/test/resources/lessons");
@@ -32,14 +30,15 @@ final class ChallengeGoldenTest {
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
 
     @Test
-    void saysWhatTheTestHasFound() throws IOException {
+    void saysWhatTheTestHasFound() throws Exception {
         Lesson lesson = SHIPPED.open(SHIPPED.find(ID).orElseThrow());
         Path run = RUNS.resolve(ID + RecordingFile.SUFFIX);
         Path texts = RUNS.resolve(ID + ".moment.json");
-        if ("write".equals(System.getProperty("moments"))) {
-            LessonRecorder.record(lesson, run, texts);
-        }
-        assertThat(run).as("-Dmoments=write records it").exists();
+        Recordings.renew(
+                SHIPPED.folder(),
+                List.of(ID),
+                _ -> run,
+                _ -> LessonRecorder.record(lesson, run, texts));
         LessonMoment moment = LessonMoment.read(texts);
         try (Recording recording = RecordingFile.open(run)) {
             Snapshot snapshot = recording.at(recording.size());

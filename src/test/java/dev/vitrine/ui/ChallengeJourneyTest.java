@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -27,6 +28,7 @@ import java.util.Objects;
 /// A student takes a challenge: tries what is not allowed, fails, takes a hint, changes a setting,
 /// passes, and saves the run.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ChallengeJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.ui.course.StartOptions;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 
 /// A student measures a lesson in the window.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ComparisonJourneyTest {
     private static final String COURSE =
             """

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class DiagnosisJourneyTest {
     @Test
     void studentChoosesACaseAndGetsTheStageOnlyAfterTheAnswer() {

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingView;
@@ -18,6 +19,7 @@ import java.util.List;
 
 /// A person asks why a partition is led by another broker, and whether all that must hold holds.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class DiagnosticsJourneyTest {
     @Test
     void leaderChangeIsExplainedAndBreaksNothing() {

@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.ui.web.Browser;
 
 import javafx.scene.Node;
@@ -29,6 +30,7 @@ import javax.imageio.ImageIO;
 
 /// A person chooses a span with the slider and keeps it as a GIF, as pictures and as a web page.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class FilmJourneyTest {
     private static OpenWindow open;
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.model.Ending;
 import dev.vitrine.ui.model.LessonModel;
@@ -51,6 +52,7 @@ final class FirstLessonsJourneyTest {
     @ParameterizedTest(name = "with the mouse: {0}")
     @ValueSource(booleans = {true, false})
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void studentDoesEverythingTwice(boolean acts) {
         try (OpenWindow open = openFirstLesson()) {
             Phase phase = new LessonStudent(open, acts).twice().playToItsEnd();
@@ -61,6 +63,7 @@ final class FirstLessonsJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void studentDoesEverythingEarly() {
         try (OpenWindow open = openFirstLesson()) {
             Await.until("the lesson", () -> open.window().session() != null);
@@ -76,6 +79,7 @@ final class FirstLessonsJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void sentenceIsShownAgainAfterARepair() {
         try (OpenWindow open = openFirstLesson()) {
             LessonModel lesson = open.window().lesson();
@@ -101,6 +105,7 @@ final class FirstLessonsJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void clickOnAValueOfTheOutputAnswers() {
         try (OpenWindow open = OpenWindow.withLesson("kafka-commands", LESSONS)) {
             LessonModel lesson = open.window().lesson();
@@ -153,6 +158,9 @@ final class FirstLessonsJourneyTest {
     /// the mouse.
     static Stream<Arguments> lessons() {
         String wanted = System.getProperty("lessons", "");
+        if (wanted.isEmpty() && !Sweep.isWhole()) {
+            return Stream.of(Arguments.of("kill-the-leader", true));
+        }
         if (wanted.isEmpty()) {
             return Stream.concat(
                     inBothWays(

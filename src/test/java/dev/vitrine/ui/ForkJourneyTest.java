@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -27,6 +28,7 @@ import java.util.Objects;
 /// A person kills a broker, looks back to when it lived, goes on from there and kills another; the
 /// first story stays to be looked at.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ForkJourneyTest {
     private OpenWindow open;
 

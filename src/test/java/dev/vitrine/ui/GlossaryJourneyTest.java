@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.course.StartOptions;
@@ -33,6 +34,7 @@ import java.util.function.Consumer;
 
 /// A student looks up terms: in the text of a lesson, in the list of lessons, and while exploring.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class GlossaryJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

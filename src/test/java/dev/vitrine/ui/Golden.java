@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.vitrine.Generated;
 import dev.vitrine.live.OperatingSystem;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.draw.PictureDifference;
@@ -15,6 +16,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -23,18 +25,14 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 
 /// Compares a picture with its golden one by [PictureDifference]. If they differ, the actual
-/// picture and the difference are written to `target/golden`. A missing golden fails. `mvn test
-/// -Dgoldens=write` writes them all anew; look at them before you commit.
+/// picture and the difference are written to `target/golden`. A missing golden fails. `-Dwrite`
+/// replaces only the goldens that differ, because each version stays in the repository.
 public final class Golden {
     static final Path GOLDENS = Path.of("src/test/resources/golden");
-    private static final Path ACTUALS = Path.of("target/golden");
+    static final Path ACTUALS = Path.of("target/golden");
 
     /// Between the pictures of a sheet.
     private static final int GAP = 4;
-
-    /// A TIFF compresses columns of this width. It finds what repeats from one line of text to the
-    /// next, so pictures of tables are much smaller than as PNG.
-    private static final int COLUMN = 256;
 
     private Golden() {}
 
@@ -43,52 +41,54 @@ public final class Golden {
     }
 
     public static void check(String name, BufferedImage got) throws IOException {
+        assumeSameLetters(name);
+        Path golden = GOLDENS.resolve(name + ".png");
+        Optional<String> difference = difference(name, golden, got);
+        if (difference.isEmpty()) {
+            return;
+        }
+        if (Generated.isWriting()) {
+            writeSmall(got, golden);
+            return;
+        }
+        Path actual = ACTUALS.resolve(name + ".actual.png");
+        Picture.write(got, actual);
+        fail("%s: %s; see %s; %s".formatted(golden, difference.get(), actual, Generated.HINT));
+    }
+
+    /// Skips the test on systems that draw and measure letters differently.
+    static void assumeSameLetters(String name) {
         assumeTrue(
                 OperatingSystem.current() == OperatingSystem.LINUX,
                 "skipped the picture "
                         + name
                         + ": it has the letters of FreeType, which JavaFX uses only on Linux;"
                         + " ExhibitsDataTest compares the drawings as data");
-        Path tiled = GOLDENS.resolve(name + ".tiff");
-        Path golden = Files.exists(tiled) ? tiled : GOLDENS.resolve(name + ".png");
-        if ("write".equals(System.getProperty("goldens"))) {
-            writeSmall(got, golden);
-            return;
-        }
-        Path actual = ACTUALS.resolve(name + ".actual.png");
+    }
+
+    private static Optional<String> difference(String name, Path golden, BufferedImage got)
+            throws IOException {
         if (!Files.exists(golden)) {
-            Picture.write(got, actual);
-            fail("no golden " + golden + "; the actual picture is " + actual);
+            return Optional.of("it is missing");
         }
         BufferedImage expected = ImageIO.read(golden.toFile());
         if (expected.getWidth() != got.getWidth() || expected.getHeight() != got.getHeight()) {
-            Picture.write(got, actual);
-            fail(name + " has another size than its golden; see " + actual);
+            return Optional.of("the picture has another size");
         }
         PictureDifference difference = PictureDifference.of(expected, got, null);
-        if (difference.isVisible()) {
-            Picture.write(got, actual);
-            Path out = ACTUALS.resolve(name + ".difference.png");
-            Picture.write(difference.picture(), out);
-            fail(
-                    "%s: %d pixels of one tile differ from the golden; see %s and %s"
-                            .formatted(name, difference.pixelsInTile(), actual, out));
+        if (!difference.isVisible()) {
+            return Optional.empty();
         }
+        Path out = ACTUALS.resolve(name + ".difference.png");
+        Picture.write(difference.picture(), out);
+        return Optional.of(difference.pixelsInTile() + " pixels of one tile differ in " + out);
     }
 
-    /// With the strongest compression, because each version stays in the repository.
     private static void writeSmall(BufferedImage picture, Path file) throws IOException {
-        boolean isTiled = file.toString().endsWith(".tiff");
-        ImageWriter writer = ImageIO.getImageWritersByFormatName(isTiled ? "tiff" : "png").next();
+        ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
         ImageWriteParam strongest = writer.getDefaultWriteParam();
         strongest.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
-        if (isTiled) {
-            strongest.setCompressionType("ZLib");
-            strongest.setTilingMode(ImageWriteParam.MODE_EXPLICIT);
-            strongest.setTiling(COLUMN, picture.getHeight(), 0, 0);
-        }
-        // The two writers count in opposite directions.
-        strongest.setCompressionQuality(isTiled ? 1 : 0);
+        strongest.setCompressionQuality(0);
         try (OutputStream bytes = Files.newOutputStream(file);
                 ImageOutputStream out = ImageIO.createImageOutputStream(bytes)) {
             writer.setOutput(out);

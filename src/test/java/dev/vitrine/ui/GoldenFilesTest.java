@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /// The golden pictures stay few enough to review. Each version of each one stays in the history.
 class GoldenFilesTest {
-    private static final int PICTURES_MAX = 110;
-    private static final long BYTES_MAX = 8_000_000;
+    private static final int PICTURES_MAX = 22;
+    private static final long BYTES_MAX = 2_000_000;
 
     private static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
@@ -33,23 +33,21 @@ class GoldenFilesTest {
                 .isLessThan(BYTES_MAX);
     }
 
-    /// A picture is the key moment of a lesson, or a test that compares pictures has its whole name
-    /// in quotes.
+    /// A test that compares pictures has the whole name of each in quotes.
     @Test
     void everyPictureBelongsToATest() throws IOException {
         StringBuilder tests = new StringBuilder();
         for (Path file : files(Path.of("src/test/java/dev/vitrine/ui"))) {
             String source = Files.readString(file);
-            if (source.contains("Golden.check(")) {
+            if (source.contains("Golden.check")) {
                 tests.append(source);
             }
         }
-        List<String> moments = KeyMomentsTest.all().stream().map(id -> "moment-" + id).toList();
 
         assertThat(files(Golden.GOLDENS))
                 .map(file -> Golden.GOLDENS.relativize(file).toString())
-                .map(name -> name.replaceFirst("\\.(png|tiff)$", ""))
-                .filteredOn(name -> !moments.contains(name) && tests.indexOf('"' + name + '"') < 0)
+                .map(name -> name.replaceFirst("\\.png$", ""))
+                .filteredOn(name -> tests.indexOf('"' + name + '"') < 0)
                 .as("pictures that no test uses")
                 .isEmpty();
     }

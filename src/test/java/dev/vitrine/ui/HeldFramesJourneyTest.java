@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
 
 /// One request in the hand: held, read, delivered, its answer too; another one swallowed.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class HeldFramesJourneyTest {
     private static final int PRODUCE = 0;
     private static final int CLICKS_MAX = 10;

@@ -2,7 +2,10 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -10,34 +13,43 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.stage.NamedElements;
 import dev.vitrine.ui.view.View;
 import dev.vitrine.ui.view.groups.GroupsView;
 import dev.vitrine.ui.view.ledger.LedgerView;
 import dev.vitrine.ui.view.logs.LogsView;
 import dev.vitrine.ui.view.timeline.TimelineView;
-import dev.vitrine.workload.LedgerPage;
 
+import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.image.Image;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/// Checks the picture of the lesson view at the key moment of each lesson, and of the first screen.
+/// Compares the key moment of each lesson, and of the first screen, with a [MomentText]. A moment
+/// that differs is also written as a picture, to `target/golden`.
 ///
 /// Two runs never look the same, because leaders, times and requests on their way differ. So one
-/// recording of each lesson up to that moment is stored, and the test draws it. After a change to a
-/// lesson, `mvn test -Dtest=KeyMomentsTest -Dmoments=write -Dgoldens=write -Dlessons=epochs`
-/// records it again.
+/// recording of each lesson up to that moment is stored, and the test draws it.
 @Tag("slow")
+@Tag(Generated.WRITES)
 final class KeyMomentsTest {
     private static final Path RUNS = Path.of("src/test/resources/lessons");
     private static final LessonLibrary SHIPPED =
@@ -47,12 +59,6 @@ final class KeyMomentsTest {
     private static final int HEIGHT = 768;
 
     static List<String> lessons() {
-        String wanted = System.getProperty("lessons", "");
-        return wanted.isEmpty() ? all() : List.of(wanted.split(","));
-    }
-
-    /// The ids of the lessons that have a picture.
-    static List<String> all() {
         List<String> all = new ArrayList<>(List.of(WELCOME));
         for (Path file : SHIPPED.files()) {
             Lesson lesson = SHIPPED.read(file);
@@ -60,17 +66,56 @@ final class KeyMomentsTest {
                 all.add(lesson.id());
             }
         }
-        return all;
+        return all.stream().filter(Sweep::has).toList();
+    }
+
+    @BeforeAll
+    static void record() throws Exception {
+        Recordings.renew(
+                SHIPPED.folder(),
+                lessons(),
+                KeyMomentsTest::run,
+                id -> LessonRecorder.record(lesson(id), run(id), texts(id)));
     }
 
     @ParameterizedTest
     @MethodSource("lessons")
-    void looksAsItDid(String id) throws IOException {
-        if ("write".equals(System.getProperty("moments"))) {
-            LessonRecorder.record(lesson(id), run(id), texts(id));
+    void showsWhatItDid(String id) throws IOException {
+        Golden.assumeSameLetters(id);
+        Path file = RUNS.resolve(id + ".moment.txt");
+        String text = look(id, KeyMomentsTest::text);
+        if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+            Picture.write(
+                    Picture.pixels(picture(id)), Golden.ACTUALS.resolve("moment-" + id + ".png"));
         }
-        assertThat(run(id)).as("-Dmoments=write records it").exists();
-        Golden.check("moment-" + id, picture(id));
+
+        Generated.check(file, text);
+    }
+
+    /// Fails if the stage lacks what the text refers to, so that no file can approve that.
+    private static String text(LessonMoment moment, LessonScreen screen) {
+        MomentText text = new MomentText(moment);
+        DrawingView stage = screen.stage();
+        Box visible = new Box(0, 0, stage.getWidth(), stage.getHeight());
+        for (Reference each : screen.window().lesson().shownReferences()) {
+            assertThat(NamedElements.of(each, stage.drawing().elements()).problem(visible, 1))
+                    .as(each.address())
+                    .isEmpty();
+            text.addReference(each);
+        }
+        drawings(screen.window().layout().view())
+                .forEach(each -> text.addPicture(each == stage ? "stage" : "view", each.drawing()));
+        return text.toString();
+    }
+
+    private static Stream<DrawingView> drawings(Node node) {
+        return switch (node) {
+            case Node hidden when !hidden.isVisible() -> Stream.empty();
+            case DrawingView view -> Stream.of(view);
+            case Parent parent ->
+                    parent.getChildrenUnmodifiable().stream().flatMap(KeyMomentsTest::drawings);
+            default -> Stream.empty();
+        };
     }
 
     private static Lesson lesson(String id) {
@@ -88,38 +133,36 @@ final class KeyMomentsTest {
 
     /// Draws the key moment of a lesson from its stored run.
     static Image picture(String id) throws IOException {
+        return look(id, (_, screen) -> screen.window().scene().snapshot(null));
+    }
+
+    private static <T> T look(String id, BiFunction<LessonMoment, LessonScreen, T> eye)
+            throws IOException {
+        assertThat(run(id)).as(Generated.HINT).exists();
         Lesson lesson = lesson(id);
         LessonMoment moment = LessonMoment.read(texts(id));
         try (Recording recording = RecordingFile.open(run(id))) {
             Snapshot snapshot = recording.at(recording.size());
-            LedgerPage ledger = recording.ledgerAt(Long.MAX_VALUE);
+            RecordedAccess access = new RecordedAccess(moment, recording.ledgerAt(Long.MAX_VALUE));
             Consumer<LessonLayout> right =
                     lesson.sideBySide() == null
                             ? _ -> {}
                             : new StoredRightSide(lesson, RUNS).read(recording);
-            return Fx.on(
-                    () -> picture(lesson, moment, snapshot, ledger, recording.firstMs(), right));
+            return Fx.on(() -> {
+                LessonScreen screen = new LessonScreen(WIDTH, HEIGHT);
+                try {
+                    right.accept(screen.window().layout());
+                    screen.show(lesson, moment, snapshot, access);
+                    View picture = picture(moment.aim(), access, recording.firstMs());
+                    if (picture != null) {
+                        screen.showPicture(picture, snapshot);
+                    }
+                    return eye.apply(moment, screen);
+                } finally {
+                    screen.window().close();
+                }
+            });
         }
-    }
-
-    private static Image picture(
-            Lesson lesson,
-            LessonMoment moment,
-            Snapshot snapshot,
-            LedgerPage ledger,
-            long firstMs,
-            Consumer<LessonLayout> right) {
-        LessonScreen screen = new LessonScreen(WIDTH, HEIGHT);
-        RecordedAccess access = new RecordedAccess(moment, ledger);
-        right.accept(screen.window().layout());
-        screen.show(lesson, moment, snapshot, access);
-        View picture = picture(moment.aim(), access, firstMs);
-        if (picture != null) {
-            screen.showPicture(picture, snapshot);
-        }
-        Image image = screen.window().scene().snapshot(null);
-        screen.window().close();
-        return image;
     }
 
     /// The view that a step shows beside the stage, for the recorded run; null for none, and for

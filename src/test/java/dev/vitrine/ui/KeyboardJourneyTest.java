@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.ui.draw.DrawingView;
@@ -21,6 +22,7 @@ import java.util.Objects;
 /// A whole session without a mouse: from an empty window to a killed broker, every lens, and a
 /// record that is read under the microscope.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class KeyboardJourneyTest {
     /// More than there are stops in any part of the window.
     private static final int STOPS_MAX = 200;

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Language;
@@ -20,6 +21,7 @@ import java.util.List;
 
 /// A window that changes its language shows the same as one that began with it.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LanguageTest {
     private static final int LOOKS_MAX = 20;
 

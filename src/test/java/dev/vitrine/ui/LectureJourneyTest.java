@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.model.LessonModel;
@@ -24,6 +25,7 @@ import java.util.Optional;
 
 /// A speaker teaches a class with the keys of a clicker, on one screen and on two.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LectureJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

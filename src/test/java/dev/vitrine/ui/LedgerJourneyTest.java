@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
@@ -29,6 +30,7 @@ import java.util.Objects;
 /// Lessons S6 and S10 by hand: records acknowledged by one broker are lost with it, the ledger says
 /// so, and a click shows them on the lanes and under the microscope.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LedgerJourneyTest {
     private static final TopicPartition ID = new TopicPartition("orders", 0);
 

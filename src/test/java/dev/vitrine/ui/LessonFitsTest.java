@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
@@ -37,7 +38,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// In each step of each lesson, the student can read the sentence, the question and all answers,
 /// and reach the button, whatever the size of the window and of the text. `-Dlessons=epochs,racks`
@@ -77,13 +77,6 @@ final class LessonFitsTest {
         });
     }
 
-    private static List<Path> files(LessonLibrary library) {
-        String wanted = System.getProperty("lessons", "");
-        return wanted.isEmpty()
-                ? library.files()
-                : Stream.of(wanted.split(",")).map(id -> library.find(id).orElseThrow()).toList();
-    }
-
     /// A larger window adds no case if its enlarged content has the same room: 1920×1080 at 200 %
     /// is laid out like 1280×720 at 200 %, and 3840×2160 at 200 % like 1920×1080 at 100 %.
     @ParameterizedTest(name = "{0}×{1} at {2} %, in {3}")
@@ -107,7 +100,7 @@ final class LessonFitsTest {
             return true;
         });
         List<String> found = new ArrayList<>();
-        for (Path file : files(library)) {
+        for (Path file : Sweep.lessons(library)) {
             Lesson lesson = library.open(file);
             found.addAll(
                     Fx.on(() ->
@@ -166,7 +159,7 @@ final class LessonFitsTest {
         });
         List<String> found = new ArrayList<>();
         try {
-            for (Path file : files(library)) {
+            for (Path file : Sweep.lessons(library)) {
                 Lesson lesson = library.open(file);
                 if (lesson.challenge() == null) {
                     found.addAll(Fx.on(() -> faults(lesson, width, height)));

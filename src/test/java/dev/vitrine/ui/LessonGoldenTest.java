@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.Generated;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.model.Catalogue;
@@ -9,6 +10,7 @@ import dev.vitrine.ui.model.Catalogue.Progress;
 
 import javafx.scene.image.Image;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// The window while one chooses among twenty lessons, and while a step points things out.
+@Tag(Generated.WRITES)
 class LessonGoldenTest {
     /// Title, level from 0, tags.
     private static final List<List<String>> PARTS =

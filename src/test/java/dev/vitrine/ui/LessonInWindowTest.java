@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.course.StartOptions;
@@ -31,6 +32,7 @@ import java.util.Objects;
 
 /// A student takes lessons in the window, answers their questions and goes on to their ends.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LessonInWindowTest {
     /// A lesson's steps, with room; more means that it goes round in circles.
     private static final int TURNS_MAX = 100;

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
@@ -23,6 +24,7 @@ import java.util.List;
 
 /// A person goes to and fro in a lesson, and makes lessons of their own.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LessonsJourneyTest {
     private static final Path SHIPPED = Path.of("scenarios", "first-record.json");
 

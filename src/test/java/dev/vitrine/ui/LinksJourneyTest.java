@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
 
 import javafx.scene.control.Label;
@@ -16,6 +17,7 @@ import java.util.List;
 
 /// Faults of links by hand: begun, listed, ended, taken back.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LinksJourneyTest {
     private static OpenWindow open;
 

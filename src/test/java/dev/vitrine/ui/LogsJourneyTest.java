@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
@@ -18,6 +19,7 @@ import java.util.Objects;
 /// A person at the microscope: goes along a log, looks closer, picks a record, and sees the log of
 /// a broker that is down as it was.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LogsJourneyTest {
     private static final int RECORDS = 200;
 

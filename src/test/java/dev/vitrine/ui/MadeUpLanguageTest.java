@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.Event;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.Phrases;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 /// Plays lessons in a language that has Cyrillic letters in place of the Latin ones. Latin letters
 /// on the screen must then be a name, a word of Kafka, or one of the [#untranslated] texts.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class MadeUpLanguageTest {
     private static final Path SHIPPED = Path.of("scenarios");
     private static final Path SETTINGS = Path.of("src/main/resources/dev/vitrine/config");

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.ui.common.WindowPreferences;
 
 import javafx.scene.Node;
@@ -19,6 +20,7 @@ import java.util.List;
 
 /// The sheets over the window.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class OverlaysTest {
     private static WindowParts window;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cli.VitrineCommand;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
@@ -35,6 +36,7 @@ import java.util.zip.ZipOutputStream;
 /// A student opens a teacher's course and hands in, and the teacher sums up the class. The student
 /// takes one lesson, or all eight with `-Dlessons=all`.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class OwnCourseJourneyTest {
     private static final int STUDENTS = 30;
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.live.DilatableClock;
 import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -27,6 +28,7 @@ import java.util.Objects;
 /// A person looks back: the ledger, the records and the bytes are those of then, also when the run
 /// is opened from a file and there is no cluster any more.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class PastJourneyTest {
     private static final double DRAWER_HEIGHT = 420;
     private static final String THEN = "sent 6 = acknowledged 6 + failed 0 + pending 0";

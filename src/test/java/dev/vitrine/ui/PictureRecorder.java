@@ -21,21 +21,13 @@ import dev.vitrine.workload.Workload;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /// Plays a lesson and records it up to the end of its last step, for a picture of the glossary.
 /// Reads such recordings, too.
 public final class PictureRecorder implements Audience {
     private static final int EVENTS_MAX = 65_536;
-    private static final int AT_A_TIME = 4;
     private static final Duration REPORT_WAIT_MAX = Duration.ofSeconds(10);
 
     private final Workload workload;
@@ -59,34 +51,6 @@ public final class PictureRecorder implements Audience {
                                 _ ->
                                         StageRecordings.read(
                                                 folder.resolve(name + RecordingFile.SUFFIX))));
-    }
-
-    /// Records one run.
-    public interface Task {
-        void record(String id) throws InterruptedException;
-    }
-
-    /// With `-Dpictures=write`, records all runs, several at a time.
-    ///
-    /// @param property names the runs, if only some are wanted
-    public static void recordIfAsked(String property, List<String> all, Task task)
-            throws InterruptedException, ExecutionException {
-        if (!"write".equals(System.getProperty("pictures"))) {
-            return;
-        }
-        String wanted = System.getProperty(property, "");
-        List<Callable<String>> tasks = new ArrayList<>();
-        for (String id : wanted.isEmpty() ? all : List.of(wanted.split(","))) {
-            tasks.add(() -> {
-                task.record(id);
-                return id;
-            });
-        }
-        try (ExecutorService pool = Executors.newFixedThreadPool(AT_A_TIME)) {
-            for (Future<String> done : pool.invokeAll(tasks)) {
-                done.get();
-            }
-        }
     }
 
     /// @throws IllegalStateException if the lesson could not be played to its end

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 
 /// The switch between the two pictures of the stage, in a window without a cluster.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class PictureSwitchTest {
     @Test
     void chosenPictureIsShownAndRemembered(@TempDir Path folder) {

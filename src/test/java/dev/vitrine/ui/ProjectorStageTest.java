@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot;
@@ -22,6 +23,7 @@ import java.util.List;
 
 /// A class sees the records and the clients that the author of a lesson sees in the window.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ProjectorStageTest {
     private static final Path RUNS = Path.of("src/test/resources/lessons");
     private static final LessonLibrary SHIPPED =

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -31,6 +32,7 @@ import java.util.Objects;
 
 /// The mouse on a phrase lights its element, and the mouse on the element lights the phrase.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ReferenceLightsTest {
     private static final String CARD = "broker-1";
     private static final Reference BROKER =

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.model.LessonModel;
@@ -27,6 +28,7 @@ import java.util.List;
 
 /// *Back* and *Show that again* start no cluster and forget no answer.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ReviewJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.model.LessonModel;
@@ -23,6 +24,7 @@ import java.util.List;
 
 /// Students who share a computer take a teacher's lesson, and save their answers.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class SavedAnswersJourneyTest {
     private static final String LESSON =
             """

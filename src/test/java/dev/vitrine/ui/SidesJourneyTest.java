@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 
 /// A student acts on two clusters at once and looks back at both, in a lesson and in free play.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class SidesJourneyTest {
     private static final String WAITS =
             "Records that shop believes stored: 2 on the left, 4 on the right";

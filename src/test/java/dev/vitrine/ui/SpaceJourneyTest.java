@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.model.LessonModel;
 
@@ -16,6 +17,7 @@ import java.util.List;
 
 /// Space does what the main button says, whatever the student has clicked before.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class SpaceJourneyTest {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

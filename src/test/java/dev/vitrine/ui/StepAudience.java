@@ -14,6 +14,7 @@ import dev.vitrine.workload.ReceivedRecord;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -75,7 +76,10 @@ abstract class StepAudience implements Audience {
             List<LessonMoment.Log> logs) {
         int dot = number.indexOf('.');
         Map<String, List<ReceivedRecord>> received = new TreeMap<>();
-        for (String client : run().workload().clients()) {
+        // The stage also shows what a consumer received before it left.
+        List<String> clients = new ArrayList<>(run().workload().clients());
+        player.now().clients().forEach(client -> clients.add(client.name()));
+        for (String client : clients) {
             received.put(
                     client,
                     run().workload()

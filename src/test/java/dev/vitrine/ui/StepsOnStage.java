@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Term;
@@ -21,16 +22,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Looks at the lesson view at the end of each step, in windows of three sizes: what the step
+/// Looks at the lesson view at the end of each step, in windows of up to three sizes: what the step
 /// speaks of is on the stage and not dimmed, and no label needs a term that was not explained.
 public final class StepsOnStage extends StepAudience {
     private static final List<Box> SIZES =
-            List.of(
-                    new Box(0, 0, 1_280, 720),
-                    new Box(0, 0, 1_440, 900),
-                    new Box(0, 0, 1_920, 1_080));
+            Sweep.of(
+                    List.of(
+                            new Box(0, 0, 1_280, 720),
+                            new Box(0, 0, 1_440, 900),
+                            new Box(0, 0, 1_920, 1_080)),
+                    List.of(new Box(0, 0, 1_280, 720)));
 
-    /// How a label needs a term, if it does not contain the word.
+    /// How a label needs a term, if it does not contain the word. An "old epoch" is that of a
+    /// fenced producer.
     private static final Map<Term, String> SIGNS =
             new EnumMap<>(
                     Map.of(
@@ -40,7 +44,7 @@ public final class StepsOnStage extends StepAudience {
                             Term.COMMITTED_OFFSET, "committed",
                             Term.REBALANCE, "(?i)rebalancing",
                             Term.ISR, "in.sync|LAG(GING)?\\b",
-                            Term.LEADER_EPOCH, "(?<!producer )epoch",
+                            Term.LEADER_EPOCH, "(?<!producer |old )epoch",
                             Term.CONTROLLER, "CTRL|^C$",
                             Term.INTERNAL_TOPIC, "internal|^__",
                             Term.PORT, "^:\\d+$"));
@@ -93,7 +97,7 @@ public final class StepsOnStage extends StepAudience {
 
     private List<String> look(LessonMoment moment, Snapshot snapshot) {
         if (screen == null) {
-            screen = new LessonScreen(1_440, 900);
+            screen = new LessonScreen(1_280, 720);
         }
         List<String> found = new ArrayList<>();
         screen.show(player.lesson(), moment, snapshot, RecordContents.NONE);

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.projection.snapshot.GroupState;
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
 /// After a storm of faults, at rest, every element on the stage is what an outside admin client
 /// says.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class StormTruthTest {
     private static final int PARTITIONS = 4;
     private static final String GROUP = "group-billing";

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.ui.draw.Box;
@@ -28,6 +29,7 @@ import java.util.Objects;
 
 /// Whatever is clicked on the stage is what the inspector tells about, with what can be done to it.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class SubjectsJourneyTest {
     /// Into a card's or lane's name: its middle may belong to something smaller.
     private static final double NAME_X = 30;

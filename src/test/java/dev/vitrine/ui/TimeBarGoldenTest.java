@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.Generated;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.panel.RunSlider.Mark;
 import dev.vitrine.ui.panel.RunSlider.Trouble;
@@ -9,12 +10,14 @@ import dev.vitrine.ui.panel.TimeBar.State;
 
 import javafx.scene.image.Image;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.List;
 
 /// The time bar when a run is looked back at that others were forked off.
+@Tag(Generated.WRITES)
 final class TimeBarGoldenTest {
     private static final State FORKED =
             new State(

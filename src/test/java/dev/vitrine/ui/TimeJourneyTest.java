@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.DilatableClock;
 import dev.vitrine.live.NodeStatus;
@@ -25,6 +26,7 @@ import java.util.Objects;
 /// A person stops the time, steps, runs to the next Produce, looks back, and keeps the run in a
 /// file.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class TimeJourneyTest {
     private OpenWindow open;
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
@@ -25,6 +26,7 @@ import java.util.Objects;
 
 /// The space-time timeline, by hand: looked for, looked at closely, selected from, and saved.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class TimelineJourneyTest {
     private static final double DRAWER_HEIGHT = 340;
 

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.TransactionState;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.projection.snapshot.TransactionView;
@@ -17,6 +18,7 @@ import java.util.List;
 
 /// A person starts a producer with a transactional id, and commits and aborts by hand.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class TransactionJourneyTest {
     private static OpenWindow open;
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.draw.DrawingView;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 
 /// A student answers with a click in the picture, and tries something after the last step.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class TrialJourneyTest {
     private static final String LESSON =
             """

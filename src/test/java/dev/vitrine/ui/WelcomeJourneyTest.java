@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Layout;
@@ -88,6 +89,7 @@ final class WelcomeJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void returningUserGoesOnWhereTheyWere() {
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
             awaitText(open, "#main-button", "Start “The first record”");
@@ -124,6 +126,7 @@ final class WelcomeJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void welcomeThatDoesNotStartSaysWhyAndCanBeTriedAgain() throws IOException {
         String good = Files.readString(LESSONS.welcome().orElseThrow());
         String rate = "\"recordsPerSecond\": 1,";
@@ -147,6 +150,7 @@ final class WelcomeJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void ownWorkIsDiscardedOnlyIfTheUserAgrees() {
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {
             Await.until("one control pulses", () -> control(open).isPresent());

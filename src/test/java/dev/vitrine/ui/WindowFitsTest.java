@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.Drawing;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
 /// In a window of every size, enlarged by any percentage or for a projector, what stands in a row
 /// fits into it.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class WindowFitsTest {
     private static final int[][] SIZES = {
         {960, 540}, {1_024, 768}, {1_280, 720}, {1_440, 900}, {1_920, 1_080}, {3_840, 2_160}

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
 import dev.vitrine.ui.common.WindowPreferences;
 
 import javafx.scene.Parent;
@@ -9,6 +10,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.image.Image;
 import javafx.scene.text.Font;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The whole window with a canned moment, and no cluster.
+@Tag(Generated.WRITES)
 class WindowGoldenTest {
     /// A window that nobody sees. Its toolkit lays it out and draws it all the same.
     static Image picture(

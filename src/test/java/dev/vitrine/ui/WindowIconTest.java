@@ -2,8 +2,11 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
+
 import javafx.scene.image.Image;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.awt.image.BufferedImage;
@@ -12,7 +15,8 @@ import java.io.IOException;
 
 import javax.imageio.ImageIO;
 
-/// Installers take the application's icon from a file. `mvn test -Dgoldens=write` draws it anew.
+/// Installers take the application's icon from a file. `mvn -q test -Dwrite` draws it anew.
+@Tag(Generated.WRITES)
 class WindowIconTest {
     private static final File FILE = new File("src/main/dist/vitrine.png");
     private static final int SIZE = 512;
@@ -20,7 +24,7 @@ class WindowIconTest {
     @Test
     void installersHaveTheIconOfTheWindow() throws IOException {
         BufferedImage drawn = pixels(Fx.on(() -> WindowIcon.draw(SIZE)));
-        if ("write".equals(System.getProperty("goldens"))) {
+        if (Generated.isWriting()) {
             ImageIO.write(drawn, "png", FILE);
         }
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.ui.draw.DrawnElement;
 
@@ -65,6 +66,7 @@ final class WindowJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void formSaysWhatIsWrongAndStaysOpen() {
         open.robot.clickOn("#addTopic");
         open.robot.clickOn("#add-topic-name").eraseText(20).write("two words");
@@ -76,6 +78,7 @@ final class WindowJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void keysAreLettersWhereOneTypes() {
         open.robot.clickOn("#stage");
         open.robot.type(KeyCode.DIGIT1);
@@ -90,6 +93,7 @@ final class WindowJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void keysSheetComesAndGoesWhereverTheFocusIs() {
         Fx.on(() -> {
             open.robot.lookup("#story-trouble").query().requestFocus();
@@ -103,6 +107,7 @@ final class WindowJourneyTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void panelsFoldAndTheStageGetsTheRoom() {
         double before = Fx.on(() -> open.window().stage().getWidth());
         open.robot.type(KeyCode.F9);

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 
 /// Once at rest, the picture says what an outside admin client reports.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class WindowTruthTest {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 40;

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
@@ -17,6 +18,7 @@ import java.util.Optional;
 
 /// From a record that is produced to its bytes on the wire, by hand.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class WireJourneyTest {
     /// Room for all lifelines.
     private static final double DRAWER_HEIGHT = 340;

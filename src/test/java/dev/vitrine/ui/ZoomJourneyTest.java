@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.model.Forms;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 
 /// A person looks at the real window's stage from nearer and farther.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class ZoomJourneyTest {
     private static final int PARTITIONS = 3;
 

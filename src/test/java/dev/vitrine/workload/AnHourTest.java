@@ -2,6 +2,7 @@ package dev.vitrine.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.Event.ReplicaRole;
@@ -16,6 +17,7 @@ import java.util.Map;
 /// What the window keeps does not grow with the length of a run: an hour at a thousand records a
 /// second, told to the projector and the ledger as fast as they take it.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 @Tag("computes")
 final class AnHourTest {
     private static final int PARTITIONS = 6;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.Keyframe;
 import dev.vitrine.workload.RecordFate.State;
@@ -307,6 +308,7 @@ final class LedgerTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     void fatesBeyondTheLimitAreForgottenAndCounted() {
         List<RecordId> sent = send("app", 3);
         sent.forEach(id -> ledger.acknowledged(id, 0, id.number() - 1));

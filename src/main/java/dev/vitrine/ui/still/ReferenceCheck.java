@@ -58,9 +58,21 @@ public final class ReferenceCheck extends StillLesson {
             Consumer<String> unseen)
             throws InterruptedException {
         try (StillLesson projector =
-                        new ReferenceCheck(audience, player, feed, library, PROJECTOR, unseen);
-                StillLesson laptop =
-                        new ReferenceCheck(projector, player, feed, library, LAPTOP, unseen)) {
+                new ReferenceCheck(audience, player, feed, library, PROJECTOR, unseen)) {
+            return playOnLaptop(player, projector, feed, library, unseen);
+        }
+    }
+
+    /// The same only on the laptop, in half the time.
+    public static Outcome playOnLaptop(
+            Player player,
+            Audience audience,
+            SnapshotFeed feed,
+            LessonLibrary library,
+            Consumer<String> unseen)
+            throws InterruptedException {
+        try (StillLesson laptop =
+                new ReferenceCheck(audience, player, feed, library, LAPTOP, unseen)) {
             return player.play(laptop);
         }
     }

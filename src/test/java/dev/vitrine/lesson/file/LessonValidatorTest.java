@@ -3,6 +3,7 @@ package dev.vitrine.lesson.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.json.LessonFileException;
 
 import org.junit.jupiter.api.Tag;
@@ -169,6 +170,7 @@ final class LessonValidatorTest {
 
     @Test
     @Tag("slow")
+    @Tag(Sweep.ONLY_WHOLE)
     @Tag("computes")
     void damagedFileIsRejectedWithItsPositionOrStillValid() throws IOException {
         Map<Path, String> texts = new LinkedHashMap<>();

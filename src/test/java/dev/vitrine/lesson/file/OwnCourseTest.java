@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.cli.VitrineCommand;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Term;
@@ -30,6 +31,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class OwnCourseTest {
     private static final LessonLibrary SHIPPED =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);

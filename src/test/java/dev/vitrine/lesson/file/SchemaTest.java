@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import dev.vitrine.Generated;
+
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,8 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Editors use `scenarios/schema.json` to complete lessons. `mvn test -Dtest=SchemaTest
-/// -Dschema=write` updates it.
+/// Editors use `scenarios/schema.json` to complete lessons. `mvn -q test -Dwrite` updates it.
+@Tag(Generated.WRITES)
 final class SchemaTest {
     private static final Path FILE = Path.of("scenarios", Schema.FILE);
 
@@ -24,12 +27,7 @@ final class SchemaTest {
 
     @Test
     void schemaFileIsUpToDate() throws IOException {
-        if ("write".equals(System.getProperty("schema"))) {
-            Files.writeString(FILE, Schema.text());
-        }
-        assertThat(FILE)
-                .as("mvn test -Dtest=SchemaTest -Dschema=write writes it anew")
-                .hasContent(Schema.text());
+        Generated.check(FILE, Schema.text());
     }
 
     static List<Path> lessons() {

@@ -2,6 +2,7 @@ package dev.vitrine.player.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.fault.Fault;
 import dev.vitrine.fault.Route;
 import dev.vitrine.fault.TimeCommand;
@@ -46,6 +47,7 @@ import java.util.function.Predicate;
 /// Repeats a user's actions on another cluster, which reaches the same state.
 @Timeout(120)
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class SessionReplayTest {
     /// A follower without answers stays in sync, even on a slow machine.
     private static final Lesson.Topology FREE_PLAY =

@@ -2,10 +2,11 @@ package dev.vitrine.ui.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.PictureRecorder;
+import dev.vitrine.ui.Recordings;
 import dev.vitrine.ui.course.StageRecordings;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
@@ -17,6 +18,7 @@ import dev.vitrine.ui.stage.LogsThumbnail;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,9 +30,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Checks the pictures on the cards of the course, which are drawn from recorded runs.
-///
-/// `mvn test -Dtest=CardPicturesTest -Dpictures=write` plays the beginning of each lesson, and
-/// records it anew. `-Dlessons=quorum,racks` records only these.
+@Tag(Generated.WRITES)
 final class CardPicturesTest {
     private static final LessonLibrary SHIPPED =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
@@ -50,9 +50,10 @@ final class CardPicturesTest {
 
     @BeforeAll
     static void record() throws Exception {
-        PictureRecorder.recordIfAsked(
-                "lessons",
+        Recordings.renew(
+                SHIPPED.folder(),
                 lessons(),
+                CardPicturesTest::file,
                 id -> CardRecorder.record(SHIPPED.open(SHIPPED.find(id).orElseThrow()), file(id)));
     }
 

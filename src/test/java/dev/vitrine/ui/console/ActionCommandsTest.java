@@ -2,6 +2,7 @@ package dev.vitrine.ui.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson.TopicPlan;
@@ -43,6 +44,7 @@ import java.util.Map;
 
 /// Does each action on one cluster, and runs its command with Kafka's tool on another.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 @Timeout(180)
 final class ActionCommandsTest {
     private static final String TOPIC = "or.ders";

@@ -2,6 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
 import dev.vitrine.wire.Frames;
 
 import org.apache.kafka.common.Uuid;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The frames of the wire exhibits are what Kafka's own classes write.
+@Tag(Generated.WRITES)
 class CannedFramesTest {
     private static final Path FILE =
             Path.of("src/test/resources/dev/vitrine/ui/gallery/frames.txt");
@@ -168,7 +171,7 @@ class CannedFramesTest {
             frame.get(bytes);
             written.put(name, HexFormat.of().formatHex(bytes));
         });
-        if ("write".equals(System.getProperty("goldens"))) {
+        if (Generated.isWriting()) {
             StringBuilder text = new StringBuilder();
             written.forEach((name, hex) -> text.append(name).append(' ').append(hex).append('\n'));
             Files.writeString(FILE, text);

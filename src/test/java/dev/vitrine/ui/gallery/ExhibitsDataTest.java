@@ -2,6 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
@@ -12,6 +13,7 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.theme.Theme;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,7 +29,8 @@ import java.util.stream.Stream;
 
 /// Compares each exhibit with a stored text: its elements and texts with their places, and how many
 /// shapes of each kind it has. No font is measured, so this runs on every system, also where the
-/// golden pictures are skipped. `-Dgoldens=write` rewrites the texts.
+/// golden pictures are skipped.
+@Tag(Generated.WRITES)
 class ExhibitsDataTest {
     private static final Path STORED = Path.of("src/test/resources/drawings");
 
@@ -43,14 +46,8 @@ class ExhibitsDataTest {
     @MethodSource("exhibits")
     void isDrawnAsItWas(String name) throws IOException {
         List<String> lines = lines(Fx.on(() -> draw(Exhibits.named(name))));
-        Path file = STORED.resolve(name + ".txt");
-        if ("write".equals(System.getProperty("goldens"))) {
-            Files.writeString(file, String.join("\n", lines) + "\n");
-        }
 
-        assertThat(lines)
-                .as("%s; -Dgoldens=write writes it anew", file)
-                .containsExactlyElementsOf(Files.readAllLines(file));
+        Generated.check(STORED.resolve(name + ".txt"), String.join("\n", lines) + "\n");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.Event;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.Fx;
@@ -48,6 +49,7 @@ import javax.imageio.stream.ImageInputStream;
 
 /// A run in which a broker dies, as a GIF and as PNG pictures.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class FilmTest {
     private static final int WIDTH = 960;
     private static final int HEIGHT = 540;

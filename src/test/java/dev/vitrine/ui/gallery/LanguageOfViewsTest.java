@@ -2,6 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.text.Language;
 import dev.vitrine.text.Texts;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 
 /// Views reuse a drawing while nothing changes. A new language is a change, too.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class LanguageOfViewsTest {
     @AfterEach
     void english() {

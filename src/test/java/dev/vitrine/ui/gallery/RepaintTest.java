@@ -2,6 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.Picture;
@@ -22,6 +23,7 @@ import java.util.List;
 
 /// Repainting only what changed gives the same picture as painting everything.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class RepaintTest {
     /// A curve that is cut off at an area's edge is flattened at other points: a shade of its edge,
     /// of 255.

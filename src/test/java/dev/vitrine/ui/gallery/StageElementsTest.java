@@ -2,6 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 
 /// Rules for every picture of the stage, in every size.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 @Tag("computes")
 class StageElementsTest {
     private static final double CONTRAST_MIN = 4.5;

@@ -2,6 +2,7 @@ package dev.vitrine.ui.glossary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Generated;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -11,6 +12,7 @@ import dev.vitrine.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.Golden;
 import dev.vitrine.ui.PictureRecorder;
+import dev.vitrine.ui.Recordings;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.lesson.LessonStyles;
@@ -23,6 +25,7 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,10 +42,9 @@ import java.util.stream.Stream;
 
 /// Checks the pictures of the glossary, which are drawn from recorded clusters.
 ///
-/// The lessons in `src/test/resources/pictures` make these clusters. `mvn test
-/// -Dtest=TermPicturesTest -Dpictures=write -Druns=log,replicas` plays some of them, and without
-/// `runs` all, and records them anew.
+/// The lessons in `src/test/resources/pictures` make these clusters.
 @ExtendWith(BackToEnglish.class)
+@Tag(Generated.WRITES)
 final class TermPicturesTest {
     private static final Path LESSONS = Path.of("src/test/resources/pictures");
     private static final Path RUNS = Path.of("scenarios/pictures");
@@ -71,9 +73,10 @@ final class TermPicturesTest {
     @BeforeAll
     static void record() throws Exception {
         LessonLibrary lessons = new LessonLibrary(LESSONS, LessonLibrary.ENGLISH);
-        PictureRecorder.recordIfAsked(
-                "runs",
+        Recordings.renew(
+                LESSONS,
                 runs(),
+                run -> RUNS.resolve(run + RecordingFile.SUFFIX),
                 run ->
                         PictureRecorder.record(
                                 lessons.read(lessons.find(run).orElseThrow()),

@@ -2,6 +2,7 @@ package dev.vitrine.ui.lecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.ui.Await;
 import dev.vitrine.ui.Fx;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// The two windows of a lecture get to their screens.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LectureWindowsTest {
     private static final Rectangle2D LAPTOP = new Rectangle2D(0, 0, 1_000, 1_000);
     private static final Rectangle2D PROJECTOR = new Rectangle2D(1_000, 0, 640, 480);

@@ -2,6 +2,7 @@ package dev.vitrine.ui.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson.TopicPlan;
@@ -37,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Two views in one scene: a live run with two brokers, and a run from a file with one.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class RunViewTest {
     private static final Path FILE = Path.of("src/test/resources/released/run.vitrine");
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 
 /// What holds of the brokers' cards in whatever place they have.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 @Tag("computes")
 class BrokerCardsTest {
     private static final Map<String, Exhibit> SHOWN =

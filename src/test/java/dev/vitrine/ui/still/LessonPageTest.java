@@ -3,6 +3,7 @@ package dev.vitrine.ui.still;
 import static org.assertj.core.api.Assertions.assertThat;
 // `target/pages`.
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.ClusterConfig;
@@ -41,6 +42,7 @@ import javax.imageio.ImageIO;
 
 /// Chromium's picture of a lesson's page against JavaFX's picture of the same run. Both stay in
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class LessonPageTest {
     private static final Path FOLDER = Path.of("target", "pages");
 

@@ -2,6 +2,7 @@ package dev.vitrine.ui.still;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
@@ -35,10 +36,9 @@ final class ReferenceCheckTest {
     private static final Path SCENARIOS = Path.of("scenarios");
 
     private static Stream<Lesson> lessons(LessonLibrary library) {
-        List<String> wanted = List.of(System.getProperty("lessons", "").split(","));
         return Stream.concat(library.files().stream(), Stream.of(SCENARIOS.resolve("welcome.json")))
                 .map(library::open)
-                .filter(lesson -> wanted.contains("") || wanted.contains(lesson.id()))
+                .filter(lesson -> Sweep.has(lesson.id()))
                 .filter(Lesson::hasReferences);
     }
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Objects;
 
-/// What the comparison of groups shows, without a window. The golden picture of the lesson
-/// `rebalance` has three groups.
+/// What the comparison of groups shows, without a window. The key moment of the lesson `rebalance`
+/// has three groups.
 class GroupComparisonTest {
     private static final double WIDTH = 1_000;
     private static final double HEIGHT = 440;
