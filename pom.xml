@@ -21,21 +21,28 @@
     <junit.version>6.1.3</junit.version>
     <slf4j.version>2.0.17</slf4j.version>
     <testfx.version>4.0.18</testfx.version>
-    <!-- The formatter checks in verify; -Pformat applies it, to a part with -Dformat.only=vitrine/log/ -->
+    <!-- The formatter checks with -Pall; -Pformat applies it, to a part with -Dformat.only=vitrine/log/ -->
     <format.action>check</format.action>
-    <format.phase>post-integration-test</format.phase>
-    <format.verdict.phase>verify</format.verdict.phase>
+    <format.phase>none</format.phase>
+    <format.verdict.phase>none</format.verdict.phase>
     <format.only>src</format.only>
     <formatter.directory>${project.build.directory}/formatter</formatter.directory>
     <!-- The short run of the tests. The profile all changes these. -->
     <excludedGroups>slow</excludedGroups>
     <tests.forks>2</tests.forks>
+    <!-- Whether the tests that go through many cases take all of them: see Sweep.java. -->
+    <sweeps>part</sweeps>
+    <tests.excluded.too/>
     <tests.jvm>-Xmx2g -Xmn512m -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Duser.timezone=UTC -Dorg.slf4j.simpleLogger.log.dev.vitrine=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.logging.config.file=src/test/logging.properties -Dglass.platform=Headless -Dprism.order=sw</tests.jvm>
     <tests.order>alphabetical</tests.order>
-    <tests.ran>Checked the source with Error Prone, NullAway and the formatter. Ran the short tests: unit tests, every lesson once, real clients, some journeys in the window, the golden pictures and some seeds. For the slow tests too, run: mvn -q verify -Pall</tests.ran>
+    <!-- A second folder with tests, in the profile conformance. -->
+    <tests.more>src/test/java</tests.more>
+    <!-- The profile named-tests compiles with Recompile.java, and leaves this file. -->
+    <recompiled>${project.build.directory}/recompiled</recompiled>
+    <tests.ran>Ran the short tests: unit tests, every lesson once with its pictures, real clients, some journeys in the window and some seeds. For the slow tests, Error Prone and the formatter too, run: mvn -q verify -Pall</tests.ran>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
+    <lint.phase>none</lint.phase>
     <lint.directory>${project.build.directory}/lint</lint.directory>
-    <lint.early.skip>false</lint.early.skip>
     <lint.source.flags>
       -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF
       -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.vitrine
@@ -275,6 +282,21 @@
             </configuration>
           </execution>
           <execution>
+            <!-- Maven's compiler would not remove the classes of Recompile.java whose sources are gone. -->
+            <id>recompiled</id>
+            <phase>process-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                <touch if:set="test" file="${recompiled}" mkdirs="true"/>
+                <available unless:set="test" property="has.recompiled" file="${recompiled}"/>
+                <delete if:set="has.recompiled">
+                  <fileset dir="${project.build.directory}" includes="classes/**/*.class test-classes/**/*.class recompiled"/>
+                </delete>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- mvn -q: the resources and the module path of the window. -->
             <id>window</id>
             <phase>none</phase>
@@ -371,6 +393,7 @@
                depends on the tests before, so the golden pictures are drawn without them.
                The JVM's optimising compiler would take 40 % of the tests' processor time, and save less. -->
           <argLine>${tests.jvm} -XX:TieredStopAtLevel=1 -Dprism.disableRegionCaching=true</argLine>
+          <systemPropertyVariables><sweeps>${sweeps}</sweeps></systemPropertyVariables>
           <useModulePath>false</useModulePath>
           <forkCount>${tests.forks}</forkCount>
           <!-- The same on every system, and no long test comes last. -->
@@ -482,7 +505,7 @@
           </execution>
           <execution>
             <id>formatter</id>
-            <phase>generate-sources</phase>
+            <phase>${format.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${formatter.directory}</outputDirectory>
@@ -518,7 +541,7 @@
           <execution>
             <!-- Error Prone and NullAway, each with the version of the dataflow library that its POM names. -->
             <id>lint</id>
-            <phase>process-test-resources</phase>
+            <phase>${lint.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${lint.directory}</outputDirectory>
@@ -559,6 +582,7 @@
             <phase>package</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
+              <skip>${archive.skip}</skip>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.openjfx</groupId>
@@ -640,30 +664,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- It begins beside the tests, which leave a core idle at times. The next execution waits for it. -->
-            <id>lint-source-early</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${lint.early.skip}</skip>
-              <async>true</async>
-              <outputFile>${lint.directory}/early.txt</outputFile>
-              <executable>java</executable>
-              <classpathScope>test</classpathScope>
-              <arguments>
-                <argument>@src/build/lint.options</argument>
-                <argument>--class-path=${lint.directory}/*</argument>
-                <argument>src/build/Lint.java</argument>
-                <argument>src/main/java</argument>
-                <argument>${lint.directory}/lint-source</argument>
-                <classpath/>
-                <argument>${lint.source.flags}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
             <id>lint-source</id>
-            <phase>integration-test</phase>
+            <phase>${lint.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>java</executable>
@@ -676,27 +678,6 @@
                 <argument>${lint.directory}/lint-source</argument>
                 <classpath/>
                 <argument>${lint.source.flags}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The compiler leaves a core idle. The next execution waits for this one. -->
-            <id>format-early</id>
-            <phase>generate-resources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${lint.early.skip}</skip>
-              <async>true</async>
-              <outputFile>${formatter.directory}/early.txt</outputFile>
-              <executable>java</executable>
-              <arguments>
-                <argument>@src/build/lint.options</argument>
-                <argument>-Djava.util.concurrent.ForkJoinPool.common.parallelism=0</argument>
-                <argument>--class-path=${formatter.directory}/*</argument>
-                <argument>src/build/Format.java</argument>
-                <argument>${format.action}</argument>
-                <argument>${project.build.directory}/formatted</argument>
-                <argument>${format.only}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -729,6 +710,26 @@
                 <argument>${maven.build.timestamp}</argument>
                 <argument>${tests.ran}</argument>
               </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <!-- mvn verify passes the phase package, too. It makes no archive unless the command names that phase. -->
+            <id>archive</id>
+            <phase>prepare-package</phase>
+            <goals><goal>regex-property</goal></goals>
+            <configuration>
+              <name>archive.skip</name>
+              <value>goals ${session.goals}</value>
+              <regex>^(?!.*package).*verify.*</regex>
+              <replacement>true</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
             </configuration>
           </execution>
         </executions>
@@ -772,6 +773,7 @@
             <phase>package</phase>
             <goals><goal>single</goal></goals>
             <configuration>
+              <skipAssembly>${archive.skip}</skipAssembly>
               <descriptors><descriptor>src/main/dist/download.xml</descriptor></descriptors>
               <finalName>vitrine-${build.version}</finalName>
               <recompressZippedFiles>false</recompressZippedFiles>
@@ -786,10 +788,15 @@
 
   <profiles>
     <profile>
-      <!-- mvn -q verify -Pall: also the tests with @Tag("slow"), and Error Prone on the tests. -->
+      <!-- mvn -q verify -Pall: also the formatter, Error Prone, the tests with @Tag("slow") and the archive. -->
       <id>all</id>
       <properties>
-        <excludedGroups>computes</excludedGroups>
+        <format.phase>generate-sources</format.phase>
+        <format.verdict.phase>process-sources</format.verdict.phase>
+        <lint.phase>process-test-classes</lint.phase>
+        <archive.skip>false</archive.skip>
+        <sweeps>whole</sweeps>
+        <excludedGroups>computes${tests.excluded.too}</excludedGroups>
         <!-- Many slow tests wait for a live cluster: six at a time keep two cores busy. -->
         <tests.forks>6</tests.forks>
         <tests.order>reversealphabetical</tests.order>
@@ -807,7 +814,7 @@
                 <goals><goal>test</goal></goals>
                 <configuration>
                   <groups>computes</groups>
-                  <excludedGroups>!computes</excludedGroups>
+                  <excludedGroups>!computes${tests.excluded.too}</excludedGroups>
                   <argLine>${tests.jvm} -XX:MaxInlineLevel=6 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600</argLine>
                   <forkCount>2</forkCount>
                   <reportNameSuffix>computes</reportNameSuffix>
@@ -821,7 +828,7 @@
             <executions>
               <execution>
                 <id>lint-tests</id>
-                <phase>process-test-classes</phase>
+                <phase>${lint.phase}</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <executable>java</executable>
@@ -852,25 +859,77 @@
       </build>
     </profile>
     <profile>
-      <!-- A test that -Dtest names runs also when it is slow. -->
+      <!-- mvn -q verify -Pall -Dsweeps=part: the tests of .ci/run. -->
+      <id>part-of-sweeps</id>
+      <activation>
+        <property><name>sweeps</name><value>part</value></property>
+      </activation>
+      <properties>
+        <tests.excluded.too>|sweep</tests.excluded.too>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -q test -Dwrite: the tests that compare with a generated file write it first. -->
+      <id>write</id>
+      <activation>
+        <property><name>write</name></property>
+      </activation>
+      <properties>
+        <sweeps>whole</sweeps>
+        <groups>writes</groups>
+        <excludedGroups/>
+        <!-- Several tests note their recordings in one file. -->
+        <tests.forks>1</tests.forks>
+        <tests.ran>Wrote the generated files.</tests.ran>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs also when it is slow. Only what has changed is compiled. -->
       <id>named-tests</id>
       <activation>
         <property><name>test</name></property>
       </activation>
       <properties>
+        <sweeps>whole</sweeps>
+        <groups/>
         <excludedGroups/>
-        <lint.early.skip>true</lint.early.skip>
         <tests.ran>Ran the tests that -Dtest names.</tests.ran>
       </properties>
-    </profile>
-    <profile>
-      <id>no-tests</id>
-      <activation>
-        <property><name>skipTests</name></property>
-      </activation>
-      <properties>
-        <lint.early.skip>true</lint.early.skip>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution><id>default-compile</id><phase>prepare-package</phase></execution>
+              <execution><id>default-testCompile</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>recompile</id>
+                <phase>test-compile</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>@src/build/lint.options</argument>
+                    <argument>src/build/Recompile.java</argument>
+                    <classpath/>
+                    <argument>src/main/java=${project.build.outputDirectory}</argument>
+                    <argument>src/test/java=${project.build.testOutputDirectory}</argument>
+                    <argument>${tests.more}=${project.build.testOutputDirectory}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Also makes an application with its own Java, and an installer for this system:
@@ -903,6 +962,9 @@
     <profile>
       <!-- Asks a real Kafka and Vitrine the same, and runs Kafka's own tools: src/conformance. -->
       <id>conformance</id>
+      <properties>
+        <tests.more>src/conformance/java</tests.more>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -929,14 +991,13 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
             <executions>
               <execution>
                 <id>conformance</id>
                 <phase>generate-test-sources</phase>
                 <goals><goal>add-test-source</goal></goals>
                 <configuration>
-                  <sources><source>src/conformance/java</source></sources>
+                  <sources><source>${tests.more}</source></sources>
                 </configuration>
               </execution>
             </executions>
@@ -949,7 +1010,6 @@
            mvn -Pmutation -Dmutation.classes='dev.vitrine.log.*' -->
       <id>mutation</id>
       <properties>
-        <lint.early.skip>true</lint.early.skip>
         <mutation.classes>dev.vitrine.replica.*</mutation.classes>
         <mutation.tests>${mutation.classes}</mutation.tests>
       </properties>
@@ -1005,7 +1065,6 @@
       <!-- mvn -Pbench: how fast the window draws; other benchmarks by name, src/docs/PERFORMANCE.md. -->
       <id>bench</id>
       <properties>
-        <lint.early.skip>true</lint.early.skip>
         <bench>dev.vitrine.ui.FrameBench</bench>
         <situations>idle,everyday,seek,dense,sides</situations>
         <glass>Headless</glass>
@@ -1051,7 +1110,6 @@
     <profile>
       <id>format</id>
       <properties>
-        <lint.early.skip>true</lint.early.skip>
         <format.action>apply</format.action>
         <format.phase>generate-sources</format.phase>
         <format.verdict.phase>process-sources</format.verdict.phase>

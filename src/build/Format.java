@@ -6,11 +6,8 @@ import com.google.googlejavaformat.java.JavaFormatterOptions;
 import com.google.googlejavaformat.java.StringWrapper;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
@@ -22,8 +19,7 @@ import java.util.stream.Stream;
 ///
 /// `check STAMP` exits 1 and names the files that are not as the formatter would have them; `apply
 /// STAMP PATH...` rewrites those under the paths. STAMP is a file whose time says since when
-/// everything is known to be formatted; older files are not read again. A second run with the same
-/// STAMP waits for the first.
+/// everything is known to be formatted; older files are not read again.
 final class Format {
     private static final Path SOURCES = Path.of("src");
 
@@ -35,15 +31,7 @@ final class Format {
     private Format() {}
 
     public static void main(String[] args) throws IOException {
-        Path stamp = Path.of(args[1]);
-        try (FileChannel file =
-                        FileChannel.open(
-                                Path.of(stamp + ".lock"),
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.WRITE);
-                FileLock _ = file.lock()) {
-            format(args[0].equals("apply"), stamp, args[2]);
-        }
+        format(args[0].equals("apply"), Path.of(args[1]), args[2]);
     }
 
     private static void format(boolean apply, Path stamp, String only) throws IOException {

@@ -2,12 +2,9 @@ import com.sun.source.util.JavacTask;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
@@ -28,8 +25,7 @@ import javax.tools.ToolProvider;
 ///
 /// The arguments are `SOURCES STAMP CLASS_PATH FLAGS`. Error Prone is on the class path of this
 /// program. Any finding is printed, and the exit code is 1. After a check without findings, STAMP
-/// has its time, and nothing is checked until a source or `pom.xml` changes. A second run with the
-/// same STAMP waits for the first.
+/// has its time, and nothing is checked until a source or `pom.xml` changes.
 final class Lint {
     /// Each part needs its own memory for the classes.
     private static final int PARTS_MAX = 4;
@@ -38,17 +34,6 @@ final class Lint {
 
     public static void main(String[] args) throws IOException {
         Path stamp = Path.of(args[1]);
-        try (FileChannel file =
-                        FileChannel.open(
-                                Path.of(stamp + ".lock"),
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.WRITE);
-                FileLock _ = file.lock()) {
-            lint(args, stamp);
-        }
-    }
-
-    private static void lint(String[] args, Path stamp) throws IOException {
         FileTime started = FileTime.from(Instant.now());
         List<Path> files = sources(Path.of(args[0]));
         if (isChecked(files, stamp)) {
