@@ -1,4 +1,4 @@
-# For each push: the README's test command on every system, and the long runs on Linux.
+# For each push: the README's test command on every system, and on Linux the checks of the source and the slow tests.
 name: Verify
 on:
   push:
@@ -28,16 +28,7 @@ jobs:
           path: |
             target/surefire-reports
             target/golden
-  long:
-    name: ${{ matrix.name }}
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - name: all-tests
-            command: mvn -B -q verify -Pall
-          - name: every-fact-can-fail
-            command: mvn -B -q test -Dtest=MutationsTest -Dmutations=all
+  slow:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -47,9 +38,11 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: ${{ matrix.command }}
+      - run: mvn -B -q verify -Pall -Dsweeps=part
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: reports-${{ matrix.name }}
-          path: target/surefire-reports
+          name: reports-slow
+          path: |
+            target/surefire-reports
+            target/golden

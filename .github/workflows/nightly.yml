@@ -1,0 +1,38 @@
+# Each night: the sweeps of which a push runs only a part.
+name: Nightly
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  sweep:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: all-tests
+            command: mvn -B -q verify -Pall
+          - name: every-fact-can-fail
+            command: mvn -B -q test -Dtest=MutationsTest -Dmutations=all
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      # The example programs in Python, and the outside client of some tests.
+      - run: sudo apt-get update && sudo apt-get install -y kcat python3-kafka python3-confluent-kafka
+      - run: ${{ matrix.command }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: reports-${{ matrix.name }}
+          path: |
+            target/surefire-reports
+            target/golden
