@@ -27,6 +27,7 @@ class EveryFaultTest {
     @BeforeAll
     void start() throws Exception {
         effects = new FaultEffects();
+        effects.letTimeLag();
     }
 
     @AfterAll

@@ -38,6 +38,7 @@ final class FaultEffects implements AutoCloseable {
 
     private static final int DELAY_MS = 50;
     private static final int SKEW_MS = 1_000;
+    private static final int LAG_MS = 200;
     private static final long NANOS_PER_MS = 1_000_000;
 
     /// The broker has it for itself, and stamps what comes.
@@ -71,6 +72,16 @@ final class FaultEffects implements AutoCloseable {
         consumer = kafka.consumer("reader");
         consumer.assign(List.of(OWN));
         awaitWell();
+    }
+
+    /// Lets the cluster's time fall behind the date, as it does on a busy computer.
+    void letTimeLag() {
+        var clock = kafka.cluster.clock();
+        clock.pause();
+        while (clock.dateMs() - clock.nowMs() < LAG_MS) {
+            Thread.onSpinWait();
+        }
+        clock.resume();
     }
 
     /// A fault of each kind. Where it is about a frame, its number is not known yet.
@@ -363,7 +374,7 @@ final class FaultEffects implements AutoCloseable {
         while (!isAnswered()) {
             // It connects anew.
         }
-        while (write().timestamp() > kafka.cluster.clock().nowMs()) {
+        while (write().timestamp() > kafka.cluster.clock().dateMs()) {
             // A clock that was ahead stands still until its time has come.
         }
     }
