@@ -7,6 +7,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.output.OutputKind;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +50,6 @@ final class Answers implements Callable<Integer> {
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
-    private static final Pattern INPUT_NAME = Pattern.compile("(?i).*\\.(json|zip)");
-
     /// The names of hidden files and folders, also those that only Windows and macOS hide.
     private static final Pattern HIDDEN =
             Pattern.compile("(?i)\\..+|desktop\\.ini|thumbs\\.db|__MACOSX");
@@ -92,9 +91,8 @@ final class Answers implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (csv != null && Files.exists(csv) && isInput(csv)) {
-            throw new CommandException(
-                    "--csv would replace " + csv + "; name a table, as in --csv class.csv");
+        if (csv != null) {
+            OutputCheck.require(OutputKind.TABLE, csv);
         }
         files = files.stream().flatMap(each -> filesIn(each).stream()).toList();
         for (Path file : Stream.concat(files.stream(), lessons.stream()).toList()) {
@@ -130,11 +128,6 @@ final class Answers implements Callable<Integer> {
         }
         mistakes.forEach(mistake -> err.println("Left out: " + mistake));
         return mistakes.isEmpty() ? 0 : ExitCodes.FAILED;
-    }
-
-    /// Whether a file can be that of a student, a lesson or a course.
-    private static boolean isInput(Path file) {
-        return INPUT_NAME.matcher(String.valueOf(file.getFileName())).matches();
     }
 
     /// Learning platforms unpack to a folder for each student. Hidden files are left out.

@@ -6,6 +6,7 @@ import dev.vitrine.csv.CsvFile;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonSettings;
 import dev.vitrine.lesson.Quantity;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.player.Rehearsal;
 import dev.vitrine.workload.WorkloadException;
 
@@ -20,7 +21,6 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -72,11 +72,10 @@ final class Compare implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         CommandException.checkRange("--times", times, 1, Comparison.TIMES_MAX);
         CommandException.checkRange("--at-once", atOnce, 1, Rehearsal.AT_ONCE_MAX);
-        Path file = in.file(lesson);
-        Comparison comparison = comparison(in.read(file));
         if (csv != null) {
-            checkTarget(csv, file);
+            OutputCheck.require(OutputKind.TABLE, csv);
         }
+        Comparison comparison = comparison(in.read(in.file(lesson)));
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 "Playing "
@@ -119,17 +118,6 @@ final class Compare implements Callable<Integer> {
             return comparison;
         } catch (WorkloadException e) {
             throw new CommandException("--vary: " + e.getMessage());
-        }
-    }
-
-    private static void checkTarget(Path csv, Path lessonFile) {
-        try {
-            if (Files.isDirectory(csv)
-                    || (Files.exists(csv) && Files.isSameFile(csv, lessonFile))) {
-                throw new CommandException("--csv needs a file of its own, not " + csv);
-            }
-        } catch (IOException e) {
-            throw new CommandException(csv + " cannot be read: " + e.getMessage());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.json.FileKind;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.draw.HeadlessDrawing;
@@ -22,7 +23,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -55,14 +55,13 @@ final class Export implements Callable<Integer> {
             names = "--html",
             paramLabel = "FILE",
             description =
-                    "The page to write, or the folder for a course. Existing files are replaced.")
+                    "The page to write, or the folder for a course. It replaces only web pages.")
     private @Nullable Path html;
 
     @Option(
             names = "--events",
             paramLabel = "FILE",
-            description =
-                    "The file for the events; - is standard output. An existing file is replaced.")
+            description = "The file for the events; - is standard output. It replaces only events.")
     private @Nullable Path events;
 
     @Mixin private RunPartOptions part = new RunPartOptions();
@@ -118,11 +117,8 @@ final class Export implements Callable<Integer> {
     }
 
     private boolean writeRun(Path to) {
-        if (isSource(to)) {
-            throw new CommandException(
-                    (html == null ? "the events" : "the page")
-                            + " would overwrite the recording "
-                            + source);
+        if (!to.equals(STANDARD_OUTPUT)) {
+            OutputCheck.require(html == null ? OutputKind.EVENTS : OutputKind.PAGE, to);
         }
         try (Recording recording = RecordingFile.open(source)) {
             if (html != null) {
@@ -142,7 +138,6 @@ final class Export implements Callable<Integer> {
 
     private void writePage(Recording recording, PageOutput out) {
         RunPart chosen = part.of(recording);
-        out.check(source, "the page would overwrite the recording");
         if (!chosen.isTooLong()) {
             String choice = chosen.hasContents() ? " --no-contents leaves them out." : "";
             spec.commandLine().getErr().println(chosen.aboutContents() + choice);
@@ -156,15 +151,6 @@ final class Export implements Callable<Integer> {
                     "The page");
         } catch (PageTooLargeException e) {
             throw new CommandException(e.getMessage() + " For example: --from 1:30 --to 2:30");
-        }
-    }
-
-    private boolean isSource(Path to) {
-        try {
-            return Files.exists(to) && Files.isSameFile(source, to);
-        } catch (IOException e) {
-            // The recording does not exist. Opening it reports that.
-            return false;
         }
     }
 }

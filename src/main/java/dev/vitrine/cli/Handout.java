@@ -45,7 +45,7 @@ final class Handout implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description =
-                    "The file to write; - is standard output. An existing file is replaced."
+                    "The file to write; - is standard output. It replaces only a web page."
                             + " Default: the lesson's id with the ending .html, in this folder.")
     private @Nullable Path output;
 
@@ -76,7 +76,7 @@ final class Handout implements Callable<Integer> {
             throw new CommandException(to + " exists already; -o " + to + " replaces it");
         }
         PageOutput out = new PageOutput(to, spec.commandLine());
-        out.check(file, "the hand-out would overwrite the lesson");
+        out.check();
         LessonSheet sheet = new LessonSheet(parsed, in.library(), !hasNoAnswers);
         Optional<String> page =
                 parsed.isExercise() ? Optional.of(sheet.ofExercise(file)) : play(sheet);

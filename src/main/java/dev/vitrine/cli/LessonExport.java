@@ -5,6 +5,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.SnapshotFeed;
 import dev.vitrine.ui.draw.HeadlessDrawing;
@@ -39,6 +40,10 @@ record LessonExport(LessonLibrary library, CommandLine command) {
         }
         List<Path> files = library.files();
         CourseSite site = new CourseSite(library, files.stream().map(library::open).toList());
+        OutputCheck.require(OutputKind.OWN_PAGE, folder.resolve(CourseSite.INDEX));
+        for (Lesson lesson : site.lessons()) {
+            OutputCheck.require(OutputKind.OWN_PAGE, CourseSite.file(folder, lesson));
+        }
         new PageOutput(folder.resolve(CourseSite.INDEX), command)
                 .write(site.index(), "The page of the course");
         boolean isWhole = true;
@@ -54,7 +59,7 @@ record LessonExport(LessonLibrary library, CommandLine command) {
     boolean write(Path file, Lesson lesson, CourseLinks links, Path to)
             throws InterruptedException {
         PageOutput out = new PageOutput(to, command);
-        out.check(file, "the page would overwrite the lesson");
+        out.check();
         LessonSheet sheet = new LessonSheet(lesson, library, true);
         Optional<String> page =
                 lesson.isExercise() ? Optional.of(sheet.ofExercise(file)) : play(sheet, links);

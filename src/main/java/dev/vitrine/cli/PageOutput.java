@@ -1,13 +1,13 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.ui.web.PageFile;
 
 import picocli.CommandLine;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Where a command writes a page.
@@ -19,19 +19,9 @@ record PageOutput(Path to, CommandLine command) {
     }
 
     /// Refuses a place that cannot take the page, before the work begins.
-    ///
-    /// @param source the file that the page is made of
-    /// @param loss what the message says if the page would replace that file
-    void check(Path source, String loss) {
-        if (Files.isDirectory(to)) {
-            throw new CommandException(to + " cannot be written: it is a folder");
-        }
-        try {
-            if (Files.exists(to) && Files.isSameFile(source, to)) {
-                throw new CommandException(loss + " " + to);
-            }
-        } catch (IOException e) {
-            throw new CommandException(to + " cannot be read: " + e.getMessage());
+    void check() {
+        if (!isStandard()) {
+            OutputCheck.require(OutputKind.PAGE, to);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
 import dev.vitrine.ui.still.Screenshot;
@@ -113,6 +114,7 @@ final class PictureOptions {
             return;
         }
         Path file = shots.resolve(taken.name() + ".png");
+        OutputCheck.require(OutputKind.PNG, file);
         try {
             Picture.write(taken.picture(), file);
         } catch (IOException e) {

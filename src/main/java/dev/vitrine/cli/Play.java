@@ -11,6 +11,7 @@ import dev.vitrine.lesson.file.ChallengeSolution;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.EventHub;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.Report;
@@ -126,6 +127,9 @@ final class Play implements Callable<Integer> {
             return 0;
         }
         CommandException.checkRange("--patience", patience, 1, PATIENCE_MAX);
+        if (report != null) {
+            OutputCheck.require(OutputKind.JSON_REPORT, report);
+        }
         PrintWriter out = spec.commandLine().getOut();
         TextLesson text = new TextLesson(out, solution == null ? null : solution(parsed, solution));
         KeptPictures kept = pictures.kept();

@@ -7,6 +7,7 @@ import dev.vitrine.exercise.TestResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.output.OutputKind;
 
 import org.jspecify.annotations.Nullable;
 
@@ -152,6 +153,8 @@ final class TestProgram implements Callable<Integer> {
             throw new CommandException(
                     "--report needs a file that ends with .json or .xml, not " + file);
         }
+        OutputCheck.require(
+                isOfKind(file, ".xml") ? OutputKind.XML_REPORT : OutputKind.JSON_REPORT, file);
     }
 
     private static void write(ExerciseReport report, Path file) {

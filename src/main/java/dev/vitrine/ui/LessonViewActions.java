@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.ui.course.Challenges;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Lessons;
@@ -82,7 +83,8 @@ record LessonViewActions(
     public void saveAnswers(String name) {
         OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault()).withNano(0);
         AnswerSheet sheet = lessons.sheet().signed(name, now);
-        if (exports.save(say("Answers"), AnswerSheet.fileName(name), sheet.write())) {
+        if (exports.save(
+                OutputKind.ANSWERS, say("Answers"), AnswerSheet.fileName(name), sheet.write())) {
             lessons.work().saved(sheet);
         }
     }

@@ -116,7 +116,7 @@ public final class VitrineWindow implements AutoCloseable {
         ScaledRoot root = new ScaledRoot(regions.root());
         scene = new Scene(root, preferences.width(), preferences.height());
         appearance = new Appearance(scene, root, preferences);
-        files = new FilePrompt(scene::getWindow);
+        files = new FilePrompt(scene::getWindow, notifications::error);
         TextExport exports = new TextExport(files, notifications);
         tabs = new ViewTabs(view, current, exports);
         records = new RecordBrowser(view, current, commands, notifications, tabs, bar, popovers);

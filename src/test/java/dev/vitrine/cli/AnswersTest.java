@@ -178,7 +178,7 @@ final class AnswersTest {
         assertThat(answers("--csv", ann, ben)).isEqualTo(ExitCodes.REJECTED);
 
         assertThat(Path.of(ann)).content().isEqualTo(before);
-        assertThat(err.toString()).contains("Ann.json", "class.csv");
+        assertThat(err.toString()).startsWith(ann + " is not a CSV table, so it is not replaced");
     }
 
     @Test

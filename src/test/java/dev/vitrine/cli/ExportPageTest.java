@@ -232,7 +232,7 @@ final class ExportPageTest {
     void pageDoesNotReplaceItsLesson() throws IOException {
         Path lesson = lesson(folder);
         assertThat(run(command(lesson, lesson))).isEqualTo(ExitCodes.REJECTED);
-        assertThat(err.toString()).contains("would overwrite the lesson");
+        assertThat(err.toString()).startsWith(lesson + " is not a web page, so it is not replaced");
     }
 
     private static Path lesson(Path in) throws IOException {

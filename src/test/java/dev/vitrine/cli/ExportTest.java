@@ -140,7 +140,10 @@ class ExportTest {
         byte[] whole = Files.readAllBytes(run);
         assertThat(export(run)).isEqualTo(ExitCodes.REJECTED);
         assertThat(err.toString().strip())
-                .isEqualTo("the events would overwrite the recording " + run + ".");
+                .isEqualTo(
+                        run
+                                + " is not a list of events, so it is not replaced; choose another"
+                                + " name, or move it.");
         assertThat(run).hasBinaryContent(whole);
     }
 }

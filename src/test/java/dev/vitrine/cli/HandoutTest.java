@@ -233,7 +233,7 @@ final class HandoutTest {
     @Test
     void lessonIsNotOverwritten() {
         assertThat(run("handout", lesson + "", "-o", lesson + "")).isEqualTo(2);
-        assertThat(err.toString()).startsWith("the hand-out would overwrite the lesson");
+        assertThat(err.toString()).startsWith(lesson + " is not a web page, so it is not replaced");
         assertThat(lesson).hasContent(LESSON);
     }
 

@@ -174,7 +174,7 @@ final class KeyMomentsTest {
             case "ledger" -> new LedgerView(access, marks -> {});
             case "groups" -> comparesGroups(aim) ? null : new GroupsView(() -> firstMs);
             case "timeline" ->
-                    new TimelineView((kind, name, content) -> {}, ms -> {}, () -> firstMs);
+                    new TimelineView((kind, type, name, content) -> {}, ms -> {}, () -> firstMs);
             default -> null;
         };
     }

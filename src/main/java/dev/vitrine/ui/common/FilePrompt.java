@@ -2,6 +2,8 @@ package dev.vitrine.ui.common;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.output.OutputKind;
+
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
 import javafx.stage.FileChooser.ExtensionFilter;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -27,11 +30,14 @@ public final class FilePrompt {
     private static final Pattern ENDING = Pattern.compile("\\.\\p{Alpha}\\p{Alnum}*$");
 
     private final Supplier<Window> over;
+    private final Consumer<String> onRefused;
     private Answer answer = this::ask;
     private boolean isReplaced;
 
     /// @param over the window that owns the dialog
-    public FilePrompt(Supplier<Window> over) {
+    /// @param onRefused shows why a chosen file is not written
+    public FilePrompt(Supplier<Window> over, Consumer<String> onRefused) {
+        this.onRefused = onRefused;
         this.over = over;
     }
 
@@ -46,11 +52,17 @@ public final class FilePrompt {
         return answer.of(kind, "");
     }
 
-    /// The file to write; null when the user cancels.
+    /// The file to write; null when the user cancels, or chooses a file of another kind.
     ///
     /// @param fileName suggested name
-    public @Nullable Path toWrite(ExtensionFilter kind, String fileName) {
-        return answer.of(kind, fileName);
+    public @Nullable Path toWrite(OutputKind kind, ExtensionFilter filter, String fileName) {
+        Path chosen = answer.of(filter, fileName);
+        if (chosen == null || kind.mayReplace(chosen)) {
+            return chosen;
+        }
+        onRefused.accept(
+                say("Not saved: %s is a file of another kind. Choose another name.", chosen));
+        return null;
     }
 
     /// A folder; null when the user cancels.

@@ -7,6 +7,7 @@ import dev.vitrine.compare.ComparisonTable;
 import dev.vitrine.csv.CsvFile;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.export.TextExport;
@@ -129,7 +130,11 @@ public final class ComparisonSheet extends VBox {
         PanelParts.show(troublePane, !table.troubles().isEmpty());
         save.setDisable(false);
         save.setOnAction(event ->
-                exports.save(say("Table"), lesson.id() + ".csv", CsvFile.text(table.rows())));
+                exports.save(
+                        OutputKind.TABLE,
+                        say("Table"),
+                        lesson.id() + ".csv",
+                        CsvFile.text(table.rows())));
     }
 
     private void showEnd() {

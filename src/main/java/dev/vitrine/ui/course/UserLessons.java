@@ -6,6 +6,7 @@ import static dev.vitrine.text.Texts.say;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.lesson.file.OwnCourse;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.player.replay.LessonFromSession;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.common.Commands;
@@ -117,7 +118,7 @@ public final class UserLessons {
 
     /// @param text creates the lesson's text for a file; fails with a sentence
     private void save(String fileName, Function<Path, String> text) {
-        Path to = files.toWrite(LESSON, fileName);
+        Path to = files.toWrite(OutputKind.LESSON, LESSON, fileName);
         if (to == null) {
             return;
         }

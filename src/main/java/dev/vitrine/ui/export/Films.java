@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
@@ -90,6 +91,7 @@ public final class Films {
         FilmKind kind = plan.kind();
         Path to =
                 files.toWrite(
+                        kind.output(),
                         new ExtensionFilter(kind.text(), "*" + kind.ending()),
                         "run" + kind.ending());
         if (to == null) {
@@ -130,7 +132,11 @@ public final class Films {
             notifications.error(RunPart.advice());
             return;
         }
-        Path to = files.toWrite(new ExtensionFilter(english("Web page"), "*.html"), "run.html");
+        Path to =
+                files.toWrite(
+                        OutputKind.PAGE,
+                        new ExtensionFilter(english("Web page"), "*.html"),
+                        "run.html");
         if (to == null) {
             return;
         }

@@ -4,6 +4,7 @@ import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
@@ -30,7 +31,10 @@ public final class PictureExport {
             Scene scene, Appearance appearance, FilePrompt files, Notifications notifications) {
         WritableImage image = of(scene, appearance);
         Path to =
-                files.toWrite(new ExtensionFilter(english("PNG picture"), "*.png"), "vitrine.png");
+                files.toWrite(
+                        OutputKind.PNG,
+                        new ExtensionFilter(english("PNG picture"), "*.png"),
+                        "vitrine.png");
         if (to != null) {
             write(image, to, notifications);
         }

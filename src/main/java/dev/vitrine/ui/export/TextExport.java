@@ -3,6 +3,7 @@ package dev.vitrine.ui.export;
 import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.live.FileErrors;
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
 
@@ -16,12 +17,12 @@ import java.nio.file.Path;
 public record TextExport(FilePrompt files, Notifications notifications) {
     /// Asks for a file and writes the text.
     ///
-    /// @param kind the file type's name
+    /// @param type the file type's name
     /// @param fileName suggested name with the type's ending
     /// @return whether the file was written
-    public boolean save(String kind, String fileName, String text) {
+    public boolean save(OutputKind kind, String type, String fileName, String text) {
         String ending = "*" + fileName.substring(fileName.lastIndexOf('.'));
-        Path to = files.toWrite(new ExtensionFilter(kind, ending), fileName);
+        Path to = files.toWrite(kind, new ExtensionFilter(type, ending), fileName);
         return to != null && write(to, text);
     }
 

@@ -3,6 +3,8 @@ package dev.vitrine.ui.film;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.output.OutputKind;
+
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -26,6 +28,13 @@ public enum FilmKind {
     /// Of its files' names, with the dot.
     public String ending() {
         return ending;
+    }
+
+    public OutputKind output() {
+        return switch (this) {
+            case GIF -> OutputKind.GIF;
+            case PNG -> OutputKind.PNG;
+        };
     }
 
     /// @param stayMs how long each picture is shown

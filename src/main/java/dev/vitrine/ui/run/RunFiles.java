@@ -3,6 +3,7 @@ package dev.vitrine.ui.run;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.common.Commands;
@@ -57,16 +58,17 @@ public final class RunFiles {
     /// @param title is shown when the file is opened
     public void save(String title) {
         Recording run = travel.recording();
-        write(RUNS, to -> RecordingFile.save(run, title, to));
+        write(OutputKind.RECORDING, RUNS, to -> RecordingFile.save(run, title, to));
     }
 
     public void exportEvents() {
         Recording run = travel.recording();
-        write(LINES, to -> RecordingFile.saveEvents(run, to));
+        write(OutputKind.EVENTS, LINES, to -> RecordingFile.saveEvents(run, to));
     }
 
-    private void write(ExtensionFilter kind, Consumer<Path> writing) {
-        Path to = files.toWrite(kind, "run" + kind.getExtensions().getFirst().substring(1));
+    private void write(OutputKind kind, ExtensionFilter filter, Consumer<Path> writing) {
+        Path to =
+                files.toWrite(kind, filter, "run" + filter.getExtensions().getFirst().substring(1));
         if (to != null) {
             notifications.progress(say("Saving %s …", to.getFileName()));
             commands.ask(

@@ -2,12 +2,37 @@ package dev.vitrine.ui.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.output.OutputKind;
+
+import javafx.stage.FileChooser.ExtensionFilter;
+
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 final class FilePromptTest {
+    @Test
+    void fileOfAnotherKindIsRefused() {
+        Path lesson = Path.of("scenarios", "template.json");
+        ExtensionFilter filter = new ExtensionFilter("JSON", "*.json");
+        List<String> refusals = new ArrayList<>();
+        FilePrompt prompt =
+                new FilePrompt(
+                        () -> {
+                            throw new AssertionError("no dialog opens");
+                        },
+                        refusals::add);
+        prompt.answer((kind, fileName) -> lesson);
+
+        assertThat(prompt.toWrite(OutputKind.LESSON, filter, "mine.json")).isEqualTo(lesson);
+        assertThat(prompt.toWrite(OutputKind.ANSWERS, filter, "answers.json")).isNull();
+        assertThat(refusals).singleElement().asString().contains(lesson.toString());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "zoe, zoe.json",

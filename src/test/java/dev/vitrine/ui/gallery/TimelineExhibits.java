@@ -35,7 +35,7 @@ final class TimelineExhibits {
                 () -> {
                     TimelineView view =
                             new TimelineView(
-                                    (kind, file, content) -> {},
+                                    (kind, type, file, content) -> {},
                                     ms -> {},
                                     () -> ClusterScript.START_MS);
                     if (spanMs > 0) {

@@ -39,7 +39,7 @@ class TimelineViewTest {
     private final List<Long> wentTo = new ArrayList<>();
     private final TimelineView view =
             new TimelineView(
-                    (kind, name, text) -> saved.add(name + "\n" + text),
+                    (kind, type, name, text) -> saved.add(name + "\n" + text),
                     wentTo::add,
                     () -> ClusterScript.START_MS);
 

@@ -3,6 +3,7 @@ package dev.vitrine.ui.view.timeline;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.output.OutputKind;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
@@ -32,9 +33,9 @@ public final class TimelineView implements View {
     public interface Saver {
         /// Asks the user for a file, and writes it.
         ///
-        /// @param kind the name of the file type
+        /// @param type the name of the file type
         /// @param fileName a suggestion, with the extension of the file type
-        void save(String kind, String fileName, String content);
+        void save(OutputKind kind, String type, String fileName, String content);
     }
 
     private final Saver saver;
@@ -234,13 +235,15 @@ public final class TimelineView implements View {
             Button svg = new Button("SVG");
             svg.setId("timeline-svg");
             LiveText.setTip(svg, english("Save this picture as SVG"));
-            svg.setOnAction(event -> saver.save(say("SVG picture"), "timeline.svg", svg()));
+            svg.setOnAction(
+                    event -> saver.save(OutputKind.SVG, say("SVG picture"), "timeline.svg", svg()));
             Button mermaid = new Button();
             LiveText.setText(mermaid, english("Mermaid"));
             mermaid.setId("timeline-mermaid");
             LiveText.setTip(mermaid, english("Save this time span as a Mermaid sequence diagram"));
-            mermaid.setOnAction(
-                    event -> saver.save(say("Mermaid diagram"), "timeline.mmd", mermaid()));
+            mermaid.setOnAction(event ->
+                    saver.save(
+                            OutputKind.MERMAID, say("Mermaid diagram"), "timeline.mmd", mermaid()));
             return List.of(filter, errors, following, svg, mermaid);
         }
     }
