@@ -56,7 +56,7 @@ final class Validate implements Callable<Integer> {
         int wrong = 0;
         for (Path file : files) {
             // In `validate *.json` the other arguments name the lessons.
-            boolean isOneOfMany = files.size() > 1 && file.endsWith("course.json");
+            boolean isOneOfMany = files.size() > 1 && OwnCourse.isCourseFile(file);
             boolean isCourse = OwnCourse.isOne(file) && !isOneOfMany;
             wrong += isCourse ? checkCourse(file) : checkFile(file);
         }

@@ -1,5 +1,6 @@
 package dev.vitrine.exercise;
 
+import dev.vitrine.lesson.file.FileNames;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.live.OperatingSystem;
 
@@ -35,13 +36,15 @@ public final class StarterFiles {
     /// @return by name; empty if it has none
     public static List<Path> of(Path exercise) throws IOException {
         Path folder =
-                exercise.resolveSibling(
+                FileNames.find(
+                        exercise.resolveSibling(""),
                         JsonFile.withoutSuffix(String.valueOf(exercise.getFileName())));
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> all = Files.list(folder)) {
             return all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS))
+                    .filter(each -> !FileNames.isOfSystem(String.valueOf(each.getFileName())))
                     .sorted()
                     .limit(FILES_MAX)
                     .toList();

@@ -2,6 +2,7 @@ package dev.vitrine.lesson.file;
 
 import dev.vitrine.lesson.json.Json;
 
+import java.text.Normalizer;
 import java.util.List;
 
 /// The course: all lessons in the best order for students.
@@ -18,7 +19,15 @@ public record Course(String id, List<Part> parts) {
     }
 
     private static Part part(SchemaFields fields) {
-        return new Part(fields.text("title"), fields.text("about"), fields.texts("lessons"));
+        return new Part(
+                fields.text("title"),
+                fields.text("about"),
+                fields.texts("lessons").stream().map(Course::id).toList());
+    }
+
+    /// A name that is copied from a Mac's files has an umlaut as two characters.
+    static String id(String typed) {
+        return Normalizer.normalize(typed, Normalizer.Form.NFC);
     }
 
     /// The ids of all its lessons, in order.

@@ -1,57 +1,51 @@
 package dev.vitrine.lesson.file;
 
+import dev.vitrine.lesson.file.ZipArchive.Packed;
+import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.live.TemporaryFolders;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
+import java.util.stream.Stream;
 
-/// Unpacks the ZIP archive of a course. It writes only plain files, and only below a new folder.
+/// Unpacks the files that a course needs from its ZIP archive: JSON files, their translations, and
+/// the starter files of exercises. It writes only plain files, and only below a new folder.
 final class CourseArchive {
-    /// The most files and folders in an archive.
-    static final int ENTRIES_MAX = 5_000;
+    /// The most unpacked files.
+    static final int FILES_MAX = 5_000;
 
     /// The most bytes of all unpacked files. The sizes that an archive states do not count.
     static final int BYTES_MAX = 50_000_000;
-
-    /// The most parts of a name in an archive.
-    private static final int DEPTH_MAX = 16;
-
-    private static final Pattern SEPARATOR = Pattern.compile("[/\\\\]");
 
     /// Names that are a drive or a device on Windows.
     private static final Pattern NO_FILE =
             Pattern.compile("(?is).*:.*|(con|prn|aux|nul|com\\d|lpt\\d) *(\\..*)?");
 
-    /// @param path the folders and the name of the file
-    private record Packed(ZipEntry entry, List<String> path) {}
+    private final ZipArchive zip;
+    private final Path folder;
+    private int filesLeft = FILES_MAX;
+    private int bytesLeft = BYTES_MAX;
 
-    private final Path archive;
-
-    private CourseArchive(Path archive) {
-        this.archive = archive;
+    private CourseArchive(ZipArchive zip, Path folder) {
+        this.zip = zip;
+        this.folder = folder;
     }
 
-    /// False only for an archive that can be read and has no course.
+    /// False only for an archive that can be read and has nothing like a `course.json`.
     static boolean mayHaveCourse(Path archive) {
-        try (ZipFile zip = open(archive)) {
-            return top(new CourseArchive(archive).files(zip)).isPresent();
+        try (ZipArchive zip = ZipArchive.open(archive)) {
+            return names(zip.files()).anyMatch(OwnCourse::resemblesCourseFile);
         } catch (IOException | LessonFileException e) {
             // unpack reports it.
             return true;
@@ -59,93 +53,108 @@ final class CourseArchive {
     }
 
     /// @return the folder with `course.json`
-    /// @throws LessonFileException if the archive is damaged, too large, or has no course
+    /// @throws LessonFileException if the archive is damaged or too large, or has not one course
     static Path unpack(Path archive) {
-        CourseArchive reader = new CourseArchive(archive);
-        try (ZipFile zip = open(archive)) {
-            return reader.unpack(zip);
+        try (ZipArchive zip = ZipArchive.open(archive)) {
+            List<Packed> files = ofCourse(zip);
+            Path folder = TemporaryFolders.untilExit().resolve("course");
+            new CourseArchive(zip, folder).unpack(files);
+            return folder;
         } catch (FileAlreadyExistsException e) {
-            throw reader.wrong("the archive has two files with the same name");
+            throw ZipArchive.wrong(archive, "the archive has two files with the same name");
         } catch (IOException | InvalidPathException e) {
-            throw reader.wrong("the archive cannot be unpacked: " + e.getMessage());
+            throw ZipArchive.wrong(archive, "the archive cannot be unpacked: " + e.getMessage());
         }
     }
 
-    /// Windows writes names in the code page of DOS. A Mac writes UTF-8, and does not say so.
-    private static ZipFile open(Path archive) throws IOException {
-        try {
-            return new ZipFile(archive.toFile(), StandardCharsets.UTF_8);
-        } catch (ZipException e) {
-            return new ZipFile(archive.toFile(), Charset.forName("IBM850"));
+    private static Stream<String> names(List<Packed> files) {
+        return files.stream().map(file -> file.path().getLast());
+    }
+
+    /// The files beside and below the topmost `course.json`, with their paths from there.
+    private static List<Packed> ofCourse(ZipArchive zip) {
+        List<Packed> all = zip.files();
+        List<List<String>> folders =
+                all.stream()
+                        .map(Packed::path)
+                        .filter(path -> FileNames.key(path.getLast()).equals(LessonLibrary.COURSE))
+                        .map(CourseArchive::parent)
+                        .distinct()
+                        .sorted(Comparator.comparingInt(List::size))
+                        .toList();
+        if (folders.isEmpty()) {
+            throw zip.wrong("the archive has " + OwnCourse.noCourseFile(names(all)));
         }
+        List<String> top = folders.getFirst();
+        if (folders.size() > 1 && folders.get(1).size() == top.size()) {
+            throw zip.wrong(
+                    "the archive has several courses, in \"%s\" and \"%s\": pack only one"
+                            .formatted(String.join("/", top), String.join("/", folders.get(1))));
+        }
+        int depth = top.size();
+        return all.stream()
+                .filter(file ->
+                        file.path().size() > depth && file.path().subList(0, depth).equals(top))
+                .map(file ->
+                        new Packed(file.entry(), file.path().subList(depth, file.path().size())))
+                .toList();
     }
 
-    /// Whether a system or a tool has added this file or folder.
-    static boolean isHidden(String name) {
-        return name.startsWith(".") || name.equals("__MACOSX");
+    private static List<String> parent(List<String> path) {
+        return path.subList(0, path.size() - 1);
     }
 
-    private Path unpack(ZipFile zip) throws IOException {
-        List<Packed> files = files(zip);
-        List<String> top = top(files).orElseThrow(() -> wrong("the archive has no course.json"));
-        Path folder = TemporaryFolders.untilExit().resolve("course");
-        int left = BYTES_MAX;
-        for (Packed each : files) {
-            List<String> path = each.path();
-            if (path.size() <= top.size() || !path.subList(0, top.size()).equals(top)) {
-                continue;
-            }
-            Path file = folder.resolve(String.join("/", path.subList(top.size(), path.size())));
-            try (InputStream in = zip.getInputStream(each.entry())) {
-                byte[] bytes = in.readNBytes(left + 1);
-                left -= bytes.length;
-                if (left < 0) {
-                    throw wrong("an unpacked course has at most " + BYTES_MAX + " bytes");
+    private void unpack(List<Packed> files) throws IOException {
+        Set<String> starterFolders = new HashSet<>();
+        for (Packed file : files) {
+            if (isText(file.path())) {
+                // One byte more is enough to reject the file if the course names it.
+                byte[] bytes = write(file, LessonReader.FILE_BYTES_MAX + 1);
+                if (new String(bytes, JsonFile.charset(bytes)).contains("\"exercise\"")) {
+                    starterFolders.add(JsonFile.withoutSuffix(key(file.path())));
                 }
-                Files.createDirectories(file.resolveSibling(""));
-                Files.write(file, bytes, StandardOpenOption.CREATE_NEW);
             }
         }
-        return folder;
-    }
-
-    private List<Packed> files(ZipFile zip) {
-        if (zip.size() > ENTRIES_MAX) {
-            throw wrong("the archive of a course has at most " + ENTRIES_MAX + " files");
-        }
-        List<Packed> files = new ArrayList<>();
-        for (ZipEntry entry : zip.stream().toList()) {
-            // A Mac writes an umlaut as two characters.
-            String name = Normalizer.normalize(entry.getName(), Normalizer.Form.NFC);
-            List<String> path =
-                    SEPARATOR.splitAsStream(name).filter(part -> !part.equals(".")).toList();
-            if (path.isEmpty() || entry.isDirectory() || name.endsWith("\\")) {
-                continue;
-            }
-            if (path.size() > DEPTH_MAX || path.stream().anyMatch(CourseArchive::leadsOutside)) {
-                throw wrong("\"" + name + "\" is not allowed as the name of a file in a course");
-            }
-            if (path.stream().noneMatch(CourseArchive::isHidden)) {
-                files.add(new Packed(entry, path));
+        for (Packed file : files) {
+            if (!isText(file.path()) && starterFolders.contains(key(parent(file.path())))) {
+                write(file, Long.MAX_VALUE);
             }
         }
-        return files;
     }
 
-    private static boolean leadsOutside(String part) {
-        return part.isEmpty() || part.equals("..") || NO_FILE.matcher(part).matches();
+    private static String key(List<String> path) {
+        return FileNames.key(String.join("/", path));
     }
 
-    /// The folders above the topmost `course.json`.
-    private static Optional<List<String>> top(List<Packed> files) {
-        return files.stream()
-                .map(Packed::path)
-                .filter(path -> path.getLast().equals(LessonLibrary.COURSE))
-                .min(Comparator.comparingInt(List::size))
-                .map(path -> path.subList(0, path.size() - 1));
+    /// Whether a [LessonLibrary] may read this file as JSON.
+    private static boolean isText(List<String> path) {
+        boolean isOfExercises = FileNames.key(path.getFirst()).equals(LessonLibrary.EXERCISES);
+        List<String> rest = path.subList(isOfExercises ? 1 : 0, path.size());
+        return JsonFile.hasSuffix(path.getLast())
+                && (rest.size() == 1
+                        || (rest.size() == 2 && FileNames.language(rest.getFirst()).isPresent()));
     }
 
-    private LessonFileException wrong(String sentence) {
-        return new LessonFileException(String.valueOf(archive.getFileName()), sentence);
+    /// @param bytesMax the rest of the file is left out
+    /// @return what was written
+    private byte[] write(Packed packed, long bytesMax) throws IOException {
+        String name = String.join("/", packed.path());
+        if (packed.path().stream().anyMatch(NO_FILE.asMatchPredicate())) {
+            throw zip.notAllowed(name);
+        }
+        try (InputStream in = zip.read(packed)) {
+            byte[] bytes = in.readNBytes((int) Math.min(bytesMax, bytesLeft + 1L));
+            bytesLeft -= bytes.length;
+            filesLeft--;
+            if (bytesLeft < 0 || filesLeft < 0) {
+                throw zip.wrong(
+                        "lessons and starter files are at most %s files with at most %s bytes; \"%s\" exceeds that"
+                                .formatted(FILES_MAX, BYTES_MAX, name));
+            }
+            Path file = folder.resolve(name);
+            Files.createDirectories(file.resolveSibling(""));
+            Files.write(file, bytes, StandardOpenOption.CREATE_NEW);
+            return bytes;
+        }
     }
 }

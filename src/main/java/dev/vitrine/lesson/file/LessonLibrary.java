@@ -51,27 +51,22 @@ public final class LessonLibrary {
     public static final String ENGLISH = "en";
 
     static final String COURSE = "course.json";
+    static final String EXERCISES = "exercises";
     private static final String TEMPLATE = "template.json";
     private static final String WELCOME = "welcome.json";
     static final String GLOSSARY = "glossary.json";
     static final String WORDS = "words.json";
-    private static final List<String> OTHER_FILES =
-            List.of(
-                    COURSE,
-                    TEMPLATE,
-                    WELCOME,
-                    GLOSSARY,
-                    WORDS,
-                    Phrases.FILE,
-                    Phrases.SENTENCES,
-                    Schema.FILE);
+
+    /// No lessons in the shipped folder. A teacher's lessons may have these names.
+    private static final List<String> SHIPPED_FILES = List.of(TEMPLATE, WELCOME);
+
+    /// No lessons in any folder.
+    static final List<String> OTHER_FILES =
+            List.of(COURSE, GLOSSARY, WORDS, Phrases.FILE, Phrases.SENTENCES, Schema.FILE);
 
     /// Labels that would distract in other lessons than those that explain them.
     private static final Set<Term> ONLY_WHERE_INTRODUCED =
             EnumSet.of(Term.PORT, Term.INTERNAL_TOPIC);
-
-    /// The most files in a folder that are read.
-    private static final int FILES_MAX = 500;
 
     private final Path folder;
     private final String language;
@@ -145,7 +140,7 @@ public final class LessonLibrary {
 
     /// The exercises that belong to these lessons.
     public LessonLibrary exercises() {
-        return new LessonLibrary(folder.resolve("exercises"), language);
+        return new LessonLibrary(FileNames.find(folder, EXERCISES), language);
     }
 
     public Path folder() {
@@ -159,19 +154,29 @@ public final class LessonLibrary {
     /// Whether a folder is named after a language: `de`, `pt-BR` or `zh-Hant`. Its files translate
     /// the files with the same names in the folder above.
     static boolean isLanguage(Path folder) {
-        return String.valueOf(folder.getFileName())
-                .matches("[a-z]{2}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-[0-9]{3})?");
+        String name = String.valueOf(folder.getFileName());
+        // A folder such as CS may be a course. It is Czech only if there are files to translate.
+        return languageOf(folder)
+                .filter(tag ->
+                        tag.equals(name)
+                                || !FileNames.jsonFiles(folder.resolveSibling("")).isEmpty())
+                .isPresent();
+    }
+
+    private static Optional<String> languageOf(Path folder) {
+        return FileNames.language(String.valueOf(folder.getFileName()));
+    }
+
+    /// The folders in a folder that are named after languages.
+    static List<Path> translations(Path folder) {
+        return FileNames.list(folder, each -> isLanguage(each) && Files.isDirectory(each));
     }
 
     /// The available languages, English first.
     public List<String> languages() {
         List<String> languages =
                 new ArrayList<>(base == null ? List.of(ENGLISH) : base.languages());
-        for (Path each : list(folder)) {
-            if (Files.isDirectory(each) && isLanguage(each)) {
-                languages.add(String.valueOf(each.getFileName()));
-            }
-        }
+        translations(folder).forEach(each -> languageOf(each).ifPresent(languages::add));
         return languages.stream().distinct().toList();
     }
 
@@ -181,7 +186,7 @@ public final class LessonLibrary {
     ///
     /// @throws LessonFileException if its file has a mistake
     public Course course() {
-        Path file = folder.resolve(COURSE);
+        Path file = FileNames.find(folder, COURSE);
         if (!Files.isRegularFile(file)) {
             return new Course("", List.of());
         }
@@ -198,19 +203,19 @@ public final class LessonLibrary {
             Map<String, Path> all = available();
             return order.stream().distinct().filter(all::containsKey).map(all::get).toList();
         }
-        return list(folder).stream()
-                .filter(LessonLibrary::isLesson)
-                .sorted(Comparator.comparingInt(file -> place(order, file)))
-                .toList();
+        return lessons().sorted(Comparator.comparingInt(file -> place(order, file))).toList();
     }
 
     /// The lessons and exercises that a course in this folder can name, by id. Its own come first.
     Map<String, Path> available() {
         Map<String, Path> all = new LinkedHashMap<>();
-        Stream.of(this, withoutCourse())
-                .flatMap(each -> Stream.of(each.folder, each.exercises().folder))
-                .flatMap(each -> list(each).stream())
-                .filter(LessonLibrary::isLesson)
+        LessonLibrary shipped = withoutCourse();
+        Stream.of(
+                        lessonsIn(folder),
+                        lessonsIn(exercises().folder),
+                        shipped.lessons(),
+                        shipped.exercises().lessons())
+                .flatMap(files -> files)
                 .forEach(file -> all.putIfAbsent(idOf(file), file));
         return all;
     }
@@ -229,25 +234,13 @@ public final class LessonLibrary {
         return place < 0 ? order.size() : place;
     }
 
-    static List<Path> list(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> all = Files.list(folder)) {
-            return all.sorted().limit(FILES_MAX).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot list " + folder, e);
-        }
+    private static Stream<Path> lessonsIn(Path folder) {
+        return FileNames.jsonFiles(folder).stream()
+                .filter(file -> !OTHER_FILES.contains(FileNames.key(file)));
     }
 
-    /// A Mac writes `._name.json` beside a file on a memory stick.
-    static boolean isJson(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return JsonFile.hasSuffix(name) && !name.startsWith("._");
-    }
-
-    private static boolean isLesson(Path file) {
-        return isJson(file) && !OTHER_FILES.contains(String.valueOf(file.getFileName()));
+    private Stream<Path> lessons() {
+        return lessonsIn(folder).filter(file -> !SHIPPED_FILES.contains(FileNames.key(file)));
     }
 
     private static String idOf(Path file) {
@@ -389,7 +382,7 @@ public final class LessonLibrary {
         Map<String, String> english = new LinkedHashMap<>();
         Map<String, String> there = new LinkedHashMap<>();
         for (Path each : folders()) {
-            Path file = each.resolve(GLOSSARY);
+            Path file = FileNames.find(each, GLOSSARY);
             if (Files.isRegularFile(file)) {
                 english.putAll(Translation.read(GLOSSARY, LessonReader.textOf(file)).texts());
                 there.putAll(translation(file).texts());
@@ -409,7 +402,7 @@ public final class LessonLibrary {
         BiFunction<String, String, Map<GlossaryTerm, List<String>>> reader =
                 (source, text) -> Glossary.words(source, text, explained);
         Map<GlossaryTerm, List<String>> words = new LinkedHashMap<>();
-        List<Path> files = folders().stream().map(each -> each.resolve(WORDS)).toList();
+        List<Path> files = folders().stream().map(each -> FileNames.find(each, WORDS)).toList();
         for (Path file : files) {
             if (Files.isRegularFile(file)) {
                 words.putAll(reader.apply(WORDS, LessonReader.textOf(file)));
@@ -427,10 +420,20 @@ public final class LessonLibrary {
     ///
     /// @param reader takes the name for error messages and the text
     private <T> Optional<T> translated(Path file, BiFunction<String, String, T> reader) {
-        Path there = file.resolveSibling(language).resolve(String.valueOf(file.getFileName()));
-        return language.equals(ENGLISH) || !Files.isRegularFile(there)
-                ? Optional.empty()
-                : Optional.of(
+        if (language.equals(ENGLISH)) {
+            return Optional.empty();
+        }
+        Path parent = file.resolveSibling("");
+        Path exact = parent.resolve(language);
+        // Only another spelling needs the list of the folder.
+        List<Path> folders = Files.isDirectory(exact) ? List.of(exact) : translations(parent);
+        return folders.stream()
+                .filter(each ->
+                        each.equals(exact) || languageOf(each).equals(Optional.of(language)))
+                .map(each -> FileNames.find(each, String.valueOf(file.getFileName())))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(there ->
                         reader.apply(
                                 language + "/" + there.getFileName(), LessonReader.textOf(there)));
     }

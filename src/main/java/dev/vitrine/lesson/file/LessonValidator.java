@@ -25,6 +25,10 @@ import java.util.Set;
 public final class LessonValidator {
     private final Path file;
     private final String source;
+
+    /// The name in small letters, which says what kind of file it is.
+    private final String kind;
+
     private final List<String> warnings = new ArrayList<>();
     private @Nullable Lesson lesson;
 
@@ -36,6 +40,7 @@ public final class LessonValidator {
     private LessonValidator(Path file) {
         this.file = file;
         this.source = String.valueOf(file.getFileName());
+        this.kind = FileNames.key(file);
     }
 
     /// @throws LessonFileException if the file has a mistake
@@ -52,15 +57,18 @@ public final class LessonValidator {
 
     private String read(String text) {
         Path folder = folder();
-        Path original = folder.resolveSibling(source);
-        if (LessonLibrary.isLanguage(folder) && Phrases.isOne(source)) {
+        Path original =
+                LessonLibrary.isLanguage(folder)
+                        ? FileNames.find(folder.resolveSibling(""), source)
+                        : file;
+        if (LessonLibrary.isLanguage(folder) && Phrases.isOne(kind)) {
             Phrases.read(translationName(), text);
             Json.At start = Json.parse(translationName(), text).at();
             Map<String, Json.At> english = new LinkedHashMap<>();
             Phrases.english().forEach(each -> english.put(each, start));
             return translation(text, english);
         }
-        if (source.equals(LessonLibrary.WORDS)) {
+        if (kind.equals(LessonLibrary.WORDS)) {
             boolean isTranslation = LessonLibrary.isLanguage(folder);
             Set<String> explained = explainedIn(isTranslation ? folder.resolveSibling("") : folder);
             int terms =
@@ -68,18 +76,18 @@ public final class LessonValidator {
                             .size();
             return "the words for " + Quantity.of(terms, "term");
         }
-        if (LessonLibrary.isLanguage(folder) && source.equals(LessonLibrary.GLOSSARY)) {
+        if (LessonLibrary.isLanguage(folder) && kind.equals(LessonLibrary.GLOSSARY)) {
             Json english = Json.parse(source, LessonReader.textOf(original));
             return translation(text, meanings(english));
         }
         if (LessonLibrary.isLanguage(folder) && Files.isRegularFile(original)) {
             ObjectSchema schema =
-                    source.equals(LessonLibrary.COURSE) ? LessonSchema.COURSE : LessonSchema.LESSON;
+                    kind.equals(LessonLibrary.COURSE) ? LessonSchema.COURSE : LessonSchema.LESSON;
             return translation(
                     text,
                     Translation.textsOf(schema, Json.parse(source, LessonReader.textOf(original))));
         }
-        return switch (source) {
+        return switch (kind) {
             case LessonLibrary.COURSE -> course(text);
             case Schema.FILE -> schema(text);
             case LessonLibrary.GLOSSARY -> glossary(text);
@@ -163,7 +171,7 @@ public final class LessonValidator {
 
     /// The terms in the glossary of a folder; empty if it has none.
     private static Set<String> explainedIn(Path folder) {
-        Path glossary = folder.resolve(LessonLibrary.GLOSSARY);
+        Path glossary = FileNames.find(folder, LessonLibrary.GLOSSARY);
         return Files.isRegularFile(glossary)
                 ? names(Json.parse(LessonLibrary.GLOSSARY, LessonReader.textOf(glossary))).keySet()
                 : Set.of();
@@ -195,13 +203,13 @@ public final class LessonValidator {
                             warn(
                                     there,
                                     field.nameAt(),
-                                    (Phrases.isOne(source) ? "the window" : source)
+                                    (Phrases.isOne(kind) ? "the window" : source)
                                             + " has no such text");
                         }
                     });
         }
         english.forEach((sentence, at) -> {
-            if (!texts.containsKey(sentence) && !source.equals(Phrases.SENTENCES)) {
+            if (!texts.containsKey(sentence) && !kind.equals(Phrases.SENTENCES)) {
                 warn(source, at, there + " does not translate \"" + sentence + "\"");
             }
         });
@@ -221,7 +229,15 @@ public final class LessonValidator {
         SchemaFields whole = SchemaFields.of(source, LessonSchema.COURSE, json);
         for (SchemaFields part : whole.parts("parts", fields -> fields)) {
             for (Json each : part.list("lessons")) {
-                String id = part.string(each).text();
+                String id = Course.id(part.string(each).text());
+                if (LessonLibrary.OTHER_FILES.contains(FileNames.key(id + ".json"))) {
+                    throw new LessonFileException(
+                            source,
+                            each.at(),
+                            id
+                                    + ".json has another meaning in a course: give the lesson"
+                                    + " another name");
+                }
                 part.checkExists(each.at(), "lesson", id, allowed);
                 if (!named.add(id)) {
                     warn(source, each.at(), "\"" + id + "\" is in the course twice");

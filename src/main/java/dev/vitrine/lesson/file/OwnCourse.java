@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Opens a teacher's own course: a folder with a `course.json`, that file, or a ZIP archive of the
 /// folder.
@@ -16,13 +17,41 @@ public final class OwnCourse {
     /// What browsers and file managers add to a name: `kafka (2).zip`.
     private static final Pattern DOWNLOAD = Pattern.compile("(?i)( ?\\(\\d+\\))?(\\.zip)?$");
 
+    /// `course.json`, and what editors and browsers make of that name.
+    private static final Pattern COURSE_FILE =
+            Pattern.compile("(?i)course(( ?\\(\\d+\\)| \\d+| (- )?copy)?\\.json(\\.\\w+)?|\\.txt)");
+
     private OwnCourse() {}
 
     /// Whether the user means a course with this path. It may still have mistakes.
     public static boolean isOne(Path source) {
-        return FileKind.of(source) == FileKind.ZIP
+        return isPacked(source)
                 ? CourseArchive.mayHaveCourse(source)
                 : folderOf(source).isPresent();
+    }
+
+    /// A recording stays a recording, whatever its name is.
+    private static boolean isPacked(Path source) {
+        FileKind kind = FileKind.of(source);
+        return kind == FileKind.ZIP || (kind != FileKind.GZIP && ZipArchive.hasSuffix(source));
+    }
+
+    /// Whether this is called `course.json`, in any letter case.
+    public static boolean isCourseFile(Path file) {
+        return FileNames.key(file).equals(LessonLibrary.COURSE);
+    }
+
+    static boolean resemblesCourseFile(String name) {
+        return COURSE_FILE.matcher(name).matches();
+    }
+
+    /// The end of a sentence about files among which `course.json` is missing.
+    static String noCourseFile(Stream<String> names) {
+        return "no course.json"
+                + names.filter(OwnCourse::resemblesCourseFile)
+                        .findFirst()
+                        .map(name -> ", but \"" + name + "\": rename that file")
+                        .orElse("");
     }
 
     /// The lessons of a course. An archive is unpacked to a folder that ends with the process.
@@ -31,11 +60,10 @@ public final class OwnCourse {
     /// @throws LessonFileException if this is no course, or its `course.json` has a mistake
     public static LessonLibrary open(Path source, LessonLibrary shipped) {
         Path whole = source.toAbsolutePath().normalize();
-        boolean isPacked = FileKind.of(whole) == FileKind.ZIP;
         Path folder = folderToRead(whole);
         String id = new LessonLibrary(folder, LessonLibrary.ENGLISH).course().id().strip();
         if (id.isEmpty()) {
-            String name = String.valueOf((isPacked ? whole : folder).getFileName());
+            String name = String.valueOf((isPacked(whole) ? whole : folder).getFileName());
             id = DOWNLOAD.matcher(name).replaceFirst("");
         }
         return shipped.withCourse(folder, id.isEmpty() ? LessonLibrary.COURSE : id);
@@ -51,52 +79,64 @@ public final class OwnCourse {
         List<Path> originals = new ArrayList<>();
         for (String name :
                 List.of(LessonLibrary.COURSE, LessonLibrary.GLOSSARY, LessonLibrary.WORDS)) {
-            originals.add(folder.resolve(name));
+            originals.add(FileNames.find(folder, name));
         }
         library.files().stream().filter(file -> file.startsWith(folder)).forEach(originals::add);
         List<Path> all = new ArrayList<>(originals);
         for (Path parent : List.of(folder, library.exercises().folder())) {
-            for (Path language : LessonLibrary.list(parent)) {
-                if (LessonLibrary.isLanguage(language)) {
-                    LessonLibrary.list(language).stream()
-                            .filter(LessonLibrary::isJson)
-                            .forEach(all::add);
-                }
+            for (Path language : LessonLibrary.translations(parent)) {
+                all.addAll(FileNames.jsonFiles(language));
             }
         }
         return all.stream().filter(Files::isRegularFile).toList();
     }
 
     private static Path folderToRead(Path source) {
-        if (FileKind.of(source) == FileKind.ZIP) {
+        if (isPacked(source)) {
             return CourseArchive.unpack(source);
         }
-        return folderOf(source)
-                .orElseThrow(() ->
-                        new LessonFileException(
-                                String.valueOf(source.getFileName()),
-                                "this is no course: choose a course.json, its folder, or a ZIP"
-                                        + " archive of that folder"));
+        String name = String.valueOf(source.getFileName());
+        Path folder =
+                folderOf(source)
+                        .orElseThrow(() ->
+                                new LessonFileException(
+                                        name,
+                                        "this is no course: choose a course.json, its folder, or a"
+                                                + " ZIP archive of that folder"));
+        if (!Files.isRegularFile(FileNames.find(folder, LessonLibrary.COURSE))) {
+            throw new LessonFileException(
+                    name, "the folder has " + noCourseFile(courseFiles(folder)));
+        }
+        return folder;
     }
 
     private static Optional<Path> folderOf(Path source) {
         if (!Files.isDirectory(source)) {
-            return source.endsWith(LessonLibrary.COURSE) && Files.isRegularFile(source)
+            return isCourseFile(source) && Files.isRegularFile(source)
                     ? Optional.of(source.toAbsolutePath().resolveSibling(""))
                     : Optional.empty();
         }
-        if (hasCourse(source)) {
+        if (mayHaveCourse(source)) {
             return Optional.of(source);
         }
         // Windows unpacks the folder of an archive into one more folder.
         List<Path> inside =
-                LessonLibrary.list(source).stream()
-                        .filter(each -> !CourseArchive.isHidden(String.valueOf(each.getFileName())))
-                        .toList();
-        return inside.stream().filter(each -> inside.size() == 1 && hasCourse(each)).findFirst();
+                FileNames.list(
+                        source,
+                        each ->
+                                Files.isDirectory(each)
+                                        && !FileNames.isHidden(FileNames.key(each)));
+        return inside.stream()
+                .filter(each -> inside.size() == 1 && mayHaveCourse(each))
+                .findFirst();
     }
 
-    private static boolean hasCourse(Path folder) {
-        return Files.isRegularFile(folder.resolve(LessonLibrary.COURSE));
+    private static boolean mayHaveCourse(Path folder) {
+        return courseFiles(folder).findAny().isPresent();
+    }
+
+    private static Stream<String> courseFiles(Path folder) {
+        return FileNames.list(folder, each -> resemblesCourseFile(FileNames.key(each))).stream()
+                .map(each -> String.valueOf(each.getFileName()));
     }
 }

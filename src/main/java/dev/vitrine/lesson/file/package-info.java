@@ -3,7 +3,8 @@
 /// Read in this order:
 ///
 /// 1. [LessonLibrary]: the files in a folder of lessons, in each language. [OwnCourse] opens that
-///    of a teacher, and [CourseArchive] unpacks it.
+///    of a teacher, and [CourseArchive] unpacks it from a [ZipArchive]. [FileNames] finds files in
+///    any spelling.
 /// 2. [LessonSchema] and [ActionSchema]: which objects and fields a lesson file has. With an
 ///    [ObjectSchema], [SchemaFields] reads one object and [FieldWriter] writes one. [Schema]
 ///    generates the schema for editors.

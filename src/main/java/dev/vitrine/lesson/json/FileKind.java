@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What people choose where a JSON file belongs. The first bytes decide, not the name.
 public enum FileKind {
@@ -13,21 +15,29 @@ public enum FileKind {
             "this is a recording or another packed file: open a recording in the window, or with"
                     + " the command vitrine FILE"),
     ZIP(
-            "PK\u0003\u0004",
+            "PK(\u0003\u0004|\u0005\u0006)",
             "this is a ZIP archive: unpack it, and choose a .json file from it; save an office"
-                    + " document as plain text"),
-    RICH_TEXT("{\\rtf", "this is formatted text (RTF): save it as plain text"),
+                    + " document as plain text; the archive of a course needs a course.json"),
+    OTHER_ARCHIVE("Rar!|7z\u00BC\u00AF", "this is a RAR or 7z archive: unpack it first"),
+    PDF("%PDF-", "this is a PDF document, not a JSON file"),
+    PICTURE(
+            "\u0089PNG|\u00FF\u00D8\u00FF|GIF8|(?s).{4}ftyp",
+            "this is a picture or a video, not a JSON file"),
+    WEB_PAGE(
+            "(?i)(\u00EF\u00BB\u00BF)?\\s*<(!doctype html|html)",
+            "this is a web page: if you wanted to download a file, log in and download it again"),
+    RICH_TEXT("\\{\\\\rtf", "this is formatted text (RTF): save it as plain text"),
     /// May be JSON.
     OTHER("", "");
 
-    private static final int START_BYTES = 8;
+    private static final int START_BYTES = 256;
 
-    private final String start;
+    private final Pattern start;
     private final String advice;
 
-    /// @param start one character for each byte
+    /// @param start a pattern with one character for each byte
     FileKind(String start, String advice) {
-        this.start = start;
+        this.start = Pattern.compile(start);
         this.advice = advice;
     }
 
@@ -38,20 +48,24 @@ public enum FileKind {
             return OTHER;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            String start = new String(in.readNBytes(START_BYTES), StandardCharsets.ISO_8859_1);
-            for (FileKind kind : values()) {
-                if (start.startsWith(kind.start)) {
-                    return kind;
-                }
-            }
-            return OTHER;
+            return of(in.readNBytes(START_BYTES));
         } catch (IOException e) {
             return OTHER;
         }
     }
 
+    static FileKind of(byte[] bytes) {
+        String start =
+                new String(
+                        bytes, 0, Math.min(bytes.length, START_BYTES), StandardCharsets.ISO_8859_1);
+        return Stream.of(values())
+                .filter(kind -> kind.start.matcher(start).lookingAt())
+                .findFirst()
+                .orElse(OTHER);
+    }
+
     /// What the file is, and what to do with it.
-    String advice() {
+    public String advice() {
         return advice;
     }
 }

@@ -1,12 +1,14 @@
 package dev.vitrine.lesson.json;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 
 /// Reads the text of a JSON file in UTF-8 or UTF-16. Other encodings are rejected: nothing in a
 /// file tells Windows-1252 from its many relatives.
@@ -21,27 +23,35 @@ public final class JsonFile {
                 true, name.length() - SUFFIX.length(), SUFFIX, 0, SUFFIX.length());
     }
 
+    /// The id of a file. An umlaut in it is one character, although a Mac writes two.
     public static String withoutSuffix(String name) {
-        return hasSuffix(name) ? name.substring(0, name.length() - SUFFIX.length()) : name;
+        String stem = hasSuffix(name) ? name.substring(0, name.length() - SUFFIX.length()) : name;
+        return Normalizer.normalize(stem, Normalizer.Form.NFC);
     }
 
     /// @return the text without a byte order mark
     /// @throws LessonFileException if the file is not such a text, is too long or cannot be read
     public static String text(Path file, long bytesMax) {
         String name = String.valueOf(file.getFileName());
-        FileKind kind = FileKind.of(file);
-        if (kind != FileKind.OTHER) {
-            throw new LessonFileException(name, kind.advice());
-        }
-        try {
-            if (Files.size(file) > bytesMax) {
-                throw new LessonFileException(
-                        name, "a lesson file has at most " + bytesMax + " bytes");
-            }
-            return decode(name, Files.readAllBytes(file));
+        try (InputStream in = Files.newInputStream(file)) {
+            return text(name, in, bytesMax);
         } catch (IOException e) {
             throw new LessonFileException(name, "the file cannot be read: " + e.getMessage());
         }
+    }
+
+    /// The same for a file in an archive.
+    public static String text(String name, InputStream in, long bytesMax) throws IOException {
+        byte[] bytes = in.readNBytes(Math.toIntExact(bytesMax + 1));
+        FileKind kind = FileKind.of(bytes);
+        if (kind != FileKind.OTHER) {
+            throw new LessonFileException(name, kind.advice());
+        }
+        if (bytes.length > bytesMax) {
+            throw new LessonFileException(
+                    name, "the file is too large: a JSON file has at most " + bytesMax + " bytes");
+        }
+        return decode(name, bytes);
     }
 
     private static String decode(String name, byte[] bytes) {

@@ -165,14 +165,15 @@ final class OwnCourseTest {
 
     @Test
     void archiveThatUnpacksToTooMuchIsRejected() throws IOException {
-        files.put("a-large-file", " ".repeat(CourseArchive.BYTES_MAX + 1));
+        files.put("task.json", "{ \"exercise\": {} }");
+        files.put("task/a-large-file", " ".repeat(CourseArchive.BYTES_MAX + 1));
         assertIsRejected("at most " + CourseArchive.BYTES_MAX + " bytes");
 
-        files.clear();
-        for (int i = 0; i <= CourseArchive.ENTRIES_MAX; i++) {
-            files.put("file-" + i, "");
+        files.remove("task/a-large-file");
+        for (int i = 0; i <= CourseArchive.FILES_MAX; i++) {
+            files.put("file-" + i + ".json", "");
         }
-        assertIsRejected("at most " + CourseArchive.ENTRIES_MAX + " files");
+        assertIsRejected("at most " + CourseArchive.FILES_MAX + " files");
     }
 
     @Test
