@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.cli.HandIns.HandIn;
 import dev.vitrine.csv.CsvFile;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.file.AnswerSheet;
@@ -19,12 +20,10 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// `answers FILE...`: one table of what a class predicted.
 @Command(
@@ -43,21 +41,12 @@ import java.util.stream.Stream;
                     + " has the student's first answer to each question. Files with a mistake are"
                     + " left out; then the exit code is 1.")
 final class Answers implements Callable<Integer> {
-    /// How deep, and at how many entries, a folder is searched.
-    private static final int DEPTH_MAX = 8;
-
-    private static final int FILES_MAX = 10_000;
-
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
-
-    /// The names of hidden files and folders, also those that only Windows and macOS hide.
-    private static final Pattern HIDDEN =
-            Pattern.compile("(?i)\\..+|desktop\\.ini|thumbs\\.db|__MACOSX");
 
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "The files of the students, or folders with them.")
+            description = "The files of the students, or folders or ZIP archives with them.")
     private List<Path> files = List.of();
 
     @Option(
@@ -86,32 +75,22 @@ final class Answers implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
-    /// The files that were found in a folder.
-    private final Set<Path> inFolders = new HashSet<>();
-
     @Override
     public Integer call() {
         if (csv != null) {
             OutputCheck.require(OutputKind.TABLE, csv);
         }
-        files = files.stream().flatMap(each -> filesIn(each).stream()).toList();
-        for (Path file : Stream.concat(files.stream(), lessons.stream()).toList()) {
+        HandIns handIns = new HandIns(csv);
+        files.forEach(handIns::add);
+        for (Path file : lessons) {
             if (!Files.isRegularFile(file)) {
                 throw new CommandException("there is no file " + file);
             }
         }
-        Map<Path, AnswerSheet> sheets = new LinkedHashMap<>();
-        List<String> mistakes = new ArrayList<>();
-        for (Path file : files) {
-            try {
-                sheets.put(file, AnswerSheet.read(file));
-            } catch (LessonFileException e) {
-                String place = inFolders.contains(file) ? " (in " + file.getParent() + ")" : "";
-                mistakes.add(printable(e.getMessage() + place));
-            }
-        }
+        List<HandIn> sheets = handIns.sheets();
+        List<String> mistakes = handIns.mistakes().stream().map(Answers::printable).toList();
         PrintWriter err = spec.commandLine().getErr();
-        if (mistakes.size() == files.size()) {
+        if (sheets.isEmpty()) {
             mistakes.forEach(err::println);
             return ExitCodes.REJECTED;
         }
@@ -128,49 +107,6 @@ final class Answers implements Callable<Integer> {
         }
         mistakes.forEach(mistake -> err.println("Left out: " + mistake));
         return mistakes.isEmpty() ? 0 : ExitCodes.FAILED;
-    }
-
-    /// Learning platforms unpack to a folder for each student. Hidden files are left out.
-    private List<Path> filesIn(Path path) {
-        if (!Files.isDirectory(path)) {
-            return List.of(path);
-        }
-        try (Stream<Path> walk = Files.walk(path.resolve("."), DEPTH_MAX)) {
-            List<Path> all = walk.limit(FILES_MAX + 1L).map(Path::normalize).toList();
-            if (all.size() > FILES_MAX) {
-                throw new CommandException(path + " has more than " + FILES_MAX + " files");
-            }
-            List<Path> found =
-                    all.stream()
-                            .filter(Files::isRegularFile)
-                            .filter(file -> !isTable(file) && !isHidden(file, path))
-                            .sorted()
-                            .toList();
-            if (found.isEmpty()) {
-                throw new CommandException("there are no files in " + path);
-            }
-            found.stream().filter(file -> file.getParent() != null).forEach(inFolders::add);
-            return found;
-        } catch (IOException | UncheckedIOException e) {
-            throw new CommandException("cannot read " + path + ": " + e.getMessage());
-        }
-    }
-
-    private boolean isTable(Path file) {
-        return csv != null && absolute(file).equals(absolute(csv));
-    }
-
-    private static boolean isHidden(Path file, Path folder) {
-        for (Path name : absolute(folder).relativize(absolute(file))) {
-            if (HIDDEN.matcher(name.toString()).matches()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static Path absolute(Path path) {
-        return path.toAbsolutePath().normalize();
     }
 
     /// @throws LessonFileException if the course has a mistake
@@ -197,9 +133,9 @@ final class Answers implements Callable<Integer> {
     }
 
     /// @throws LessonFileException if a lesson has a mistake
-    private SchoolClass students(Map<Path, AnswerSheet> sheets) {
+    private SchoolClass students(List<HandIn> sheets) {
         List<AnswerSheet.Entry> all =
-                sheets.values().stream().flatMap(sheet -> sheet.answers().stream()).toList();
+                sheets.stream().flatMap(each -> each.sheet().answers().stream()).toList();
         ChoiceNumbers numbers = new ChoiceNumbers();
         all.forEach(numbers::add);
         lessons.forEach(numbers::add);
@@ -211,11 +147,11 @@ final class Answers implements Callable<Integer> {
                 .flatMap(id -> shipped.find(id).stream())
                 .forEach(lesson -> addIfValid(numbers, lesson));
         SchoolClass students = new SchoolClass();
-        sheets.forEach((file, sheet) -> {
+        for (HandIn each : sheets) {
             List<AnswerSheet.Entry> answers =
-                    sheet.answers().stream().map(numbers::complete).toList();
-            students.add(sheet.withAnswers(answers), file);
-        });
+                    each.sheet().answers().stream().map(numbers::complete).toList();
+            students.add(each.sheet().withAnswers(answers), each.file());
+        }
         return students;
     }
 

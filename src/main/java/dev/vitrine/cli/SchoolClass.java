@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// The answers of each student. A student can save several files, and two can have the same name.
@@ -21,9 +22,15 @@ final class SchoolClass {
     private final List<Student> students = new ArrayList<>();
     private final Set<String> remarks = new LinkedHashSet<>();
 
+    /// The ids of the teachers' courses that the files name.
+    private final Set<String> courses = new TreeSet<>();
+
     /// Adds a file. Files with the same name are from one student unless their answers differ: the
     /// window keeps the first answer to each question.
     void add(AnswerSheet sheet, Path file) {
+        if (!sheet.course().isEmpty()) {
+            courses.add(sheet.course());
+        }
         boolean isKnown = false;
         for (int i = 0; i < students.size(); i++) {
             AnswerSheet other = students.get(i).sheet();
@@ -114,8 +121,12 @@ final class SchoolClass {
         return students;
     }
 
-    /// Sentences about names that several files have.
+    /// Sentences about names that several files have, and about files of several courses.
     Set<String> remarks() {
-        return remarks;
+        Set<String> all = new LinkedHashSet<>(remarks);
+        if (courses.size() > 1) {
+            all.add("The files are from several courses: " + String.join(", ", courses) + ".");
+        }
+        return all;
     }
 }

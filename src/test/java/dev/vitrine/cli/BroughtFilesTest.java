@@ -152,6 +152,26 @@ final class BroughtFilesTest {
     }
 
     @Test
+    void answersAreReadFromTheArchiveOfALearningPlatform() throws IOException {
+        files.put(
+                "Ann_1/answers.json", "{ \"name\": \"Ann\", \"course\": \"a\", \"answers\": [] }");
+        files.put(
+                "Ben: 2/answers.json", "{ \"name\": \"Ben\", \"course\": \"b\", \"answers\": [] }");
+        files.put("Cem_3/work.pdf", "%PDF-1.4");
+        files.put("__MACOSX/Ann_1/._answers.json", "x");
+        Path zip = packed();
+        Path csv = folder.resolve("class.csv");
+
+        assertThat(run("answers", zip + "", "--csv", csv + "")).isEqualTo(ExitCodes.FAILED);
+
+        assertThat(text.toString())
+                .contains("Answers of 2 students", "from several courses: a, b.")
+                .containsOnlyOnce("Left out: ")
+                .contains("(in " + zip.resolve("Cem_3") + ")");
+        assertThat(csv).content(UTF_8).contains(zip.resolve("Ann_1/answers.json") + "");
+    }
+
+    @Test
     void documentAndPhotoAreCalledWhatTheyAre() throws IOException {
         Files.writeString(folder.resolve("work.pdf"), "%PDF-1.4\n%\u00E2\u00E3", ISO_8859_1);
         Files.writeString(

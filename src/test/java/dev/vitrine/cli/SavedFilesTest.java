@@ -240,7 +240,7 @@ final class SavedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"validate", "play", "handout", "rehearse", "answers", ""})
+    @ValueSource(strings = {"validate", "play", "handout", "rehearse", ""})
     void archiveIsExplained(String command) throws IOException {
         Path zip = folder.resolve("lessons.zip");
         try (ZipOutputStream packed = new ZipOutputStream(Files.newOutputStream(zip))) {
