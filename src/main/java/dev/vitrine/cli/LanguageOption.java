@@ -43,17 +43,19 @@ final class LanguageOption {
 
     /// Finds a lesson by the path of its file or by its id.
     Path file(String lesson) {
-        return find(lesson, "lesson", library(), library().exercises());
+        return find(lesson, "lesson", library(), library().exercises(), "");
     }
 
     /// Finds an exercise in the same way.
-    Path exerciseFile(String exercise) {
-        return find(exercise, "exercise", library().exercises(), library());
+    Path exerciseFile(String exercise, LessonLibrary among) {
+        String advice =
+                among.courseId().isEmpty() ? "; for an exercise of a course, add --course" : "";
+        return find(exercise, "exercise", among, library(), advice);
     }
 
     /// @param other has the ids of the other kind, for which reading gives the better message
     private static Path find(
-            String lesson, String kind, LessonLibrary library, LessonLibrary other) {
+            String lesson, String kind, LessonLibrary library, LessonLibrary other, String advice) {
         try {
             Path asFile = Path.of(lesson);
             if (Files.isRegularFile(asFile)) {
@@ -73,7 +75,7 @@ final class LanguageOption {
                                         + "\""
                                         + library.nearest(lesson)
                                                 .map(near -> "; did you mean " + near + "?")
-                                                .orElse(", and no file of that name")));
+                                                .orElse(", and no file of that name" + advice)));
     }
 
     /// From now on all pictures are in the language of the lesson.

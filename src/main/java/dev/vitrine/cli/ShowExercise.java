@@ -47,6 +47,8 @@ final class ShowExercise implements Callable<Integer> {
     @Option(names = "--hints", paramLabel = "N", description = "Also print the first N hints.")
     private int hints;
 
+    @Mixin private CourseOption course = new CourseOption();
+
     @Mixin private LanguageOption in = new LanguageOption();
 
     @Spec private CommandSpec spec;
@@ -60,8 +62,8 @@ final class ShowExercise implements Callable<Integer> {
             throw new CommandException(
                     "say which exercise, as in: vitrine exercise one-bill --starter DIR");
         } else {
-            LessonLibrary library = in.library().exercises();
-            for (Path file : library.files()) {
+            LessonLibrary library = in.library();
+            for (Path file : course.exercises(in)) {
                 Lesson lesson = library.read(file);
                 out.printf(
                         "  %-18s %s%n  %-18s %s%n",
@@ -73,7 +75,7 @@ final class ShowExercise implements Callable<Integer> {
     }
 
     private void print(String name, PrintWriter out) {
-        Path file = in.exerciseFile(name);
+        Path file = course.exercise(name, in);
         Lesson lesson = in.readExercise(file);
         Exercise task = Objects.requireNonNull(lesson.exercise());
         in.use();
@@ -87,7 +89,9 @@ final class ShowExercise implements Callable<Integer> {
             writeStarter(
                     file,
                     starter,
-                    Files.isRegularFile(Path.of(name)) ? file.toAbsolutePath().toString() : name,
+                    Files.isRegularFile(Path.of(name))
+                            ? file.toAbsolutePath().toString()
+                            : name + course.words(),
                     out);
         }
     }

@@ -93,13 +93,15 @@ final class TestProgram implements Callable<Integer> {
                             + " lines when a test fails.")
     private boolean isVerbose;
 
+    @Mixin private CourseOption course = new CourseOption();
+
     @Mixin private LanguageOption in = new LanguageOption();
 
     @Spec private CommandSpec spec;
 
     @Override
     public Integer call() {
-        Lesson lesson = in.readExercise(in.exerciseFile(exercise));
+        Lesson lesson = in.readExercise(course.exercise(exercise, in));
         if (words.isEmpty()) {
             throw new CommandException(
                     "say what starts your program, as in: vitrine test "

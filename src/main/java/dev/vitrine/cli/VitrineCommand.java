@@ -245,6 +245,9 @@ public final class VitrineCommand implements Callable<Integer> {
             WindowLauncher.launch(StartOptions.ofData(data).with(setup));
             return 0;
         }
+        if (file != null && OwnCourse.isOne(file)) {
+            return openCourse(file);
+        }
         if (cluster.given().isEmpty()) {
             return file == null ? openFreePlay() : open(file);
         }
@@ -266,16 +269,19 @@ public final class VitrineCommand implements Callable<Integer> {
                 sentence -> spec.commandLine().getErr().println(sentence + "."));
     }
 
+    /// Its lessons take the ports of the options. The other options are for free play.
+    private int openCourse(Path path) {
+        LessonLibrary course =
+                OwnCourse.open(path, LessonLibrary.shipped(LessonLibrary.ofSystem()));
+        ClusterSetup setup = cluster.given().isEmpty() ? ClusterSetup.DEFAULT : setup();
+        checkDisplay("validate " + path + " checks this course without a window");
+        WindowLauncher.openCourse(course, setup);
+        return 0;
+    }
+
     private int open(Path path) {
         if (!Files.exists(path)) {
             throw new CommandException("there is no command or file '" + path + "'");
-        }
-        if (OwnCourse.isOne(path)) {
-            LessonLibrary course =
-                    OwnCourse.open(path, LessonLibrary.shipped(LessonLibrary.ofSystem()));
-            checkDisplay("validate " + path + " checks this course without a window");
-            WindowLauncher.openCourse(course);
-            return 0;
         }
         if (Files.isDirectory(path)) {
             throw new CommandException(

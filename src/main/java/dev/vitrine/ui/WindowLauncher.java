@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.course.StartOptions;
 
 import javafx.application.Application;
@@ -48,9 +49,9 @@ public final class WindowLauncher {
     }
 
     /// Opens the window with the page of a teacher's course.
-    public static void openCourse(LessonLibrary own) {
+    public static void openCourse(LessonLibrary own, ClusterSetup cluster) {
         course = own;
-        open();
+        launch(StartOptions.ofWelcome().with(cluster));
     }
 
     /// Opens the window with a run from a file.

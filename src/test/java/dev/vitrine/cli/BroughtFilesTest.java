@@ -172,6 +172,35 @@ final class BroughtFilesTest {
     }
 
     @Test
+    void exerciseOfACourseIsFound() throws IOException {
+        files.put("course.json", course("task"));
+        files.put("task.json", Files.readString(Path.of("scenarios/exercises/send-orders.json")));
+        files.put("task/start.py", "pass");
+        files.put("task/._start.py", "x");
+        String zip = packed() + "";
+        Path starter = folder.resolve("starter");
+
+        assertThat(run("test", "task", "--course", zip)).isEqualTo(ExitCodes.REJECTED);
+        assertThat(text.toString()).startsWith("say what starts your program");
+        assertThat(run("exercise", "--course", zip)).isZero();
+        assertThat(text.toString()).contains("task").doesNotContain("one-bill");
+        for (String source : List.of(zip, written() + "")) {
+            assertThat(run("exercise", "task", "--course", source, "--starter", starter + ""))
+                    .isZero();
+            assertThat(text.toString()).containsOnlyOnce("vitrine test task --course \"" + source);
+            assertThat(starter.resolve("start.py")).hasContent("pass");
+        }
+    }
+
+    @Test
+    void portIsReadBesideACourse() throws IOException {
+        files.put("course.json", course("first-record"));
+
+        assertThat(run("--port", "70000", packed() + "")).isEqualTo(ExitCodes.REJECTED);
+        assertThat(text.toString()).startsWith("port 70000 is not possible");
+    }
+
+    @Test
     void documentAndPhotoAreCalledWhatTheyAre() throws IOException {
         Files.writeString(folder.resolve("work.pdf"), "%PDF-1.4\n%\u00E2\u00E3", ISO_8859_1);
         Files.writeString(
