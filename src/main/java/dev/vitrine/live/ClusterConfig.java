@@ -230,15 +230,16 @@ public record ClusterConfig(
             Settings checked = Settings.ofBroker(settings);
             BrokerChange.checkTogether(checked);
             sasl.ifPresent(listener -> checkSasl(listener, checked));
-            for (String name : settings.keySet()) {
-                if (BrokerSettings.of(name).identity()) {
-                    throw new ClusterException(
-                            name + " cannot be set: each node has its own value");
-                }
-            }
+            settings.keySet().forEach(ClusterConfig::checkIsShared);
             return checked;
         } catch (IllegalArgumentException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    static void checkIsShared(String setting) {
+        if (BrokerSettings.of(setting).identity()) {
+            throw new ClusterException(setting + " cannot be set: each node has its own value");
         }
     }
 

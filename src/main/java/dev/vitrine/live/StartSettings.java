@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 ///
 /// A broker can advertise another port than its own, and then clients cannot connect to it. Vitrine
 /// reserves this port, so that they do not reach another program either.
-final class StartSettings {
+public final class StartSettings {
     private static final String ADVERTISED = BrokerSettings.ADVERTISED_LISTENERS.name();
 
     /// Stands for a port that Vitrine chooses.
@@ -57,6 +57,17 @@ final class StartSettings {
             cluster.withSettings(all).check();
         }
         values = Collections.unmodifiableSortedMap(changed);
+    }
+
+    /// Checks what needs no cluster.
+    ///
+    /// @throws ClusterException with one sentence when no node can start with this value
+    public static void check(String name, String value) {
+        if (name.equals(ADVERTISED)) {
+            advertisedPort(value);
+        } else {
+            ClusterConfig.checkIsShared(name);
+        }
     }
 
     /// @return 0 when the system chooses the port

@@ -1,16 +1,14 @@
 package dev.vitrine.run;
 
-import dev.vitrine.config.BrokerSettings;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.lesson.LessonCluster;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterConfig;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.EventHub;
-import dev.vitrine.live.Role;
 import dev.vitrine.live.RunningClusters;
-import dev.vitrine.live.SaslConfig;
 import dev.vitrine.recording.Recorder;
 import dev.vitrine.run.action.ActionExecutor;
 import dev.vitrine.run.action.ClusterLogs;
@@ -19,12 +17,6 @@ import dev.vitrine.workload.Workload;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /// A running cluster with its clients, and the executor of all actions on them. Lessons, free play
@@ -55,19 +47,7 @@ public final class LiveRun implements Run, AutoCloseable {
 
     /// The nodes of a topology. Its settings override those of the timings.
     public static ClusterConfig config(Topology topology, TimingPreset timings) {
-        Role ofBrokers = topology.controllers() == 0 ? Role.COMBINED : Role.BROKER;
-        List<Role> roles = new ArrayList<>(Collections.nCopies(topology.brokers(), ofBrokers));
-        roles.addAll(Collections.nCopies(topology.controllers(), Role.CONTROLLER));
-        Map<String, String> settings = new TreeMap<>(timings.settings(TimingPreset.Where.BROKER));
-        settings.putAll(topology.settings());
-        ClusterConfig config = ClusterConfig.ofRoles(roles).withRacks(topology.racks());
-        if (topology.users().isEmpty()) {
-            return config.withSettings(settings);
-        }
-        settings.putIfAbsent("authorizer.class.name", BrokerSettings.STANDARD_AUTHORIZER);
-        // The lesson's administrator and auditor do not log in.
-        settings.merge("super.users", "User:ANONYMOUS", (own, added) -> own + ";" + added);
-        return config.withSettings(settings).withSasl(Optional.of(SaslConfig.onAnyPort()));
+        return LessonCluster.config(topology, timings);
     }
 
     /// Starts a cluster. Returns when its nodes run, which is before they are ready.

@@ -200,6 +200,27 @@ final class BroughtFilesTest {
         assertThat(text.toString()).startsWith("port 70000 is not possible");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    "brokers": 1   | "settings": { "log.dirs": "logs" } | log.dirs cannot be set
+                    "brokers": 1   | "settings": { "log.roll.ms": 0 }   | log.roll.ms must be greater
+                    "brokers": 1   | "topics": [{ "name": "t" }], "producers": [{ "name": "p", "topic": "t", "settings": { "bootstrap.servers": "127.0.0.1:9092" } }] | name a broker
+                    "brokers": 1   | "topics": [{ "name": "t" }], "producers": [{ "name": "p", "topic": "t", "settings": { "bootstrap.servers": "broker 2" } }] | there is no broker 2
+                    "narrate": "N" | "act": [{ "configure": { "broker": 1, "setting": "node.id", "value": 7 } }] | node.id cannot be set
+                    "narrate": "N" | "act": [{ "configure": { "broker": 1, "setting": "advertised.listeners", "value": "PLAINTEXT://kafka:9092" } }] | advertised.listeners must be
+                    """)
+    void validateRefusesWhatPlayRefuses(String after, String added, String cause)
+            throws IOException {
+        files.put("mine.json", LESSON.replace(after, after + ", " + added));
+
+        assertThat(run("validate", written().resolve("mine.json") + ""))
+                .isEqualTo(ExitCodes.FAILED);
+        assertThat(text.toString()).startsWith("mine.json:").contains(cause);
+    }
+
     @Test
     void documentAndPhotoAreCalledWhatTheyAre() throws IOException {
         Files.writeString(folder.resolve("work.pdf"), "%PDF-1.4\n%\u00E2\u00E3", ISO_8859_1);

@@ -10,7 +10,8 @@
 ///    generates the schema for editors.
 /// 3. [LessonReader] and its parts [StepReader], [ActionReader] and [ViewDirectiveReader]: from
 ///    JSON to a lesson.
-/// 4. [LessonValidator]: checks any file in the folder; [LessonLinter] finds probable mistakes.
+/// 4. [LessonValidator]: checks any file in the folder; [StartCheck] finds settings that `play`
+///    refuses, and [LessonLinter] probable mistakes.
 /// 5. [Translation] and [Phrases]: texts in other languages.
 /// 6. [LessonWriter]: from a lesson to JSON. [Course]: the order of the lessons.
 package dev.vitrine.lesson.file;

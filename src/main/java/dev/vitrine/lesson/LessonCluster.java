@@ -1,0 +1,36 @@
+package dev.vitrine.lesson;
+
+import dev.vitrine.config.BrokerSettings;
+import dev.vitrine.lesson.Lesson.Topology;
+import dev.vitrine.live.ClusterConfig;
+import dev.vitrine.live.Role;
+import dev.vitrine.live.SaslConfig;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The cluster that a lesson starts. Checking a lesson and playing it use the same one.
+public final class LessonCluster {
+    private LessonCluster() {}
+
+    /// The nodes of a topology. Its settings override those of the timings.
+    public static ClusterConfig config(Topology topology, TimingPreset timings) {
+        Role ofBrokers = topology.controllers() == 0 ? Role.COMBINED : Role.BROKER;
+        List<Role> roles = new ArrayList<>(Collections.nCopies(topology.brokers(), ofBrokers));
+        roles.addAll(Collections.nCopies(topology.controllers(), Role.CONTROLLER));
+        Map<String, String> settings = new TreeMap<>(timings.settings(TimingPreset.Where.BROKER));
+        settings.putAll(topology.settings());
+        ClusterConfig config = ClusterConfig.ofRoles(roles).withRacks(topology.racks());
+        if (topology.users().isEmpty()) {
+            return config.withSettings(settings);
+        }
+        settings.putIfAbsent("authorizer.class.name", BrokerSettings.STANDARD_AUTHORIZER);
+        // The lesson's administrator and auditor do not log in.
+        settings.merge("super.users", "User:ANONYMOUS", (own, added) -> own + ";" + added);
+        return config.withSettings(settings).withSasl(Optional.of(SaslConfig.onAnyPort()));
+    }
+}
