@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 /// A process and all that it starts. Any thread may call.
 ///
 /// The system forgets who started a process when its parent ends. So the tree remembers the
-/// descendants that it has seen. On Linux it finds them instead by a variable that they inherit.
+/// descendants that it has seen. On Linux it also finds them by a variable that they inherit.
 final class ProcessTree {
     private static final String VARIABLE = "VITRINE_TEST_PROCESS";
 
@@ -42,15 +42,8 @@ final class ProcessTree {
         return process;
     }
 
-    /// For calls while the process runs, on systems that cannot find its orphans later.
-    void follow() {
-        if (OperatingSystem.current() != OperatingSystem.LINUX) {
-            look();
-        }
-    }
-
     /// Remembers the present descendants, and forgets those that have ended.
-    private synchronized void look() {
+    synchronized void follow() {
         known.removeIf(each -> !each.isAlive());
         Set<ProcessHandle> found = new LinkedHashSet<>();
         for (ProcessHandle each : known) {
@@ -66,7 +59,7 @@ final class ProcessTree {
         TimeLimit limit = new TimeLimit(END_MAX);
         boolean wasInterrupted = Thread.interrupted();
         for (int round = 0; round < ROUNDS_MAX; round++) {
-            look();
+            follow();
             known.addAll(marked());
             if (round > 0 && known.stream().noneMatch(ProcessTree::isRunning)) {
                 break;

@@ -42,6 +42,7 @@ final class ProgramProcess implements AutoCloseable {
     /// @throws IOException if the command cannot be started
     static ProgramProcess start(ProgramCommand command, String bootstrap, ProgramOutput output)
             throws IOException {
+        ScriptCheck.check(command);
         ProcessBuilder builder =
                 new ProcessBuilder(command.words())
                         .directory(command.folder().toAbsolutePath().toFile())
