@@ -91,6 +91,18 @@ record ServerProperties(
         List<String> remarks = new ArrayList<>(listeners.remarks());
         skipped.forEach((skip, names) ->
                 remarks.add("skipped, because " + skip.why + ": " + String.join(", ", names)));
+        if (values.isEmpty()) {
+            remarks.add("the file has no settings");
+        }
+        values.forEach((name, value) -> {
+            // A path on Windows may end with the backslash that joins two lines.
+            if (skip(name).equals(Optional.of(Skip.FOLDER)) && value.contains("=")) {
+                remarks.add(
+                        name
+                                + " seems to end with a backslash, so the next line is part of it"
+                                + " and is skipped");
+            }
+        });
         if (others > 0) {
             remarks.add("lines that are skipped, because they are no settings: " + others);
         }
