@@ -132,7 +132,7 @@ public sealed interface Allowed {
     record OffsetReset() implements Allowed {
         private static final Pattern RESET =
                 Pattern.compile(
-                        "earliest|latest|by_duration:P(?=[\\dT])(\\d+D)?"
+                        "earliest|latest|by_duration:(?i)P(?=[\\dT])(\\d+D)?"
                                 + "(T(?=\\d)(\\d+H)?(\\d+M)?(\\d+(\\.\\d+)?S)?)?");
 
         @Override

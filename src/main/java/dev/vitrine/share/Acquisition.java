@@ -16,7 +16,8 @@ import java.util.List;
 /// Chooses the records that one fetch gets from one partition: the first available ones.
 ///
 /// - A member gets the available records of whole batches, unless it asks for an exact limit.
-/// - No batch is begun at `share.partition.max.record.locks` or more after the start offset.
+/// - No batch is begun at `share.partition.max.record.locks` or more after the start offset. An
+///   exact limit also ends there within a batch.
 /// - From half of the delivery limit on, records are delivered in smaller parts, and the last time
 ///   alone. So a record that crashes its consumer does not get its neighbours archived.
 public final class Acquisition {
@@ -123,6 +124,9 @@ public final class Acquisition {
                 wanted = 0;
             }
             isPart = true;
+        }
+        if (limits.isExact) {
+            wanted = Math.min(wanted, windowEnd - span.first);
         }
         if (isPart || limits.isExact) {
             if (wanted <= 0) {

@@ -6,6 +6,7 @@ import dev.vitrine.config.Settings;
 import dev.vitrine.replica.Partition;
 import dev.vitrine.replica.ReadLimit;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -47,6 +48,10 @@ public record ShareConfig(Settings group, Settings broker) {
                 : ReadLimit.HIGH_WATERMARK;
     }
 
+    boolean resetsToLatest() {
+        return group.stringOf(GroupSettings.SHARE_AUTO_OFFSET_RESET).equals("latest");
+    }
+
     /// Where a group without a start offset begins.
     long resetOffset(Partition partition, long dateMs) {
         String reset = group.stringOf(GroupSettings.SHARE_AUTO_OFFSET_RESET);
@@ -66,7 +71,7 @@ public record ShareConfig(Settings group, Settings broker) {
     /// @param text a valid setting, such as `by_duration:P1DT2.5S`
     static long durationMs(String text) {
         double seconds = 0;
-        Matcher part = DURATION_PART.matcher(text);
+        Matcher part = DURATION_PART.matcher(text.toUpperCase(Locale.ROOT));
         while (part.find()) {
             int unit =
                     switch (part.group(2)) {

@@ -8,7 +8,6 @@ import dev.vitrine.replica.Partition;
 import dev.vitrine.share.InFlightRecords.Span;
 import dev.vitrine.share.state.SharePartitionKey;
 import dev.vitrine.share.state.ShareState;
-import dev.vitrine.share.state.StateBatch;
 import dev.vitrine.share.state.StateRequest;
 import dev.vitrine.share.state.StateResult;
 
@@ -102,17 +101,25 @@ public final class SharePartition {
         }
     }
 
-    /// The first start offset is stored before any delivery. With `latest`, the next leader would
-    /// otherwise choose a later one.
+    /// Chooses the start of a group that has none, and stores the choice before any delivery.
+    /// Otherwise the next leader would choose a later one, and skip records.
+    ///
+    /// `latest` is stored only as a note. As in Kafka, the group then has no start offset until a
+    /// record changes its state, and another `share.auto.offset.reset` still has an effect.
     private void onRead(StateResult read) {
         ShareState state = read.state();
         if (!read.isSuccess() || error() != Errors.NONE || state.startOffset() >= 0) {
             onLoaded(read, state);
             return;
         }
-        long start = config().resetOffset(partition, owner.clock().dateMs());
+        boolean isLatest = config().resetsToLatest();
+        long reset = config().resetOffset(partition, owner.clock().dateMs());
+        long start = isLatest ? state.notedStart().orElse(reset) : reset;
         var first = new ShareState(state.stateEpoch(), leaderEpoch, start, 0, List.of());
-        owner.store().send(new StateRequest.Write(key, first), written -> onLoaded(written, first));
+        owner.store()
+                .send(
+                        new StateRequest.Write(key, isLatest ? first.asNote() : first),
+                        written -> onLoaded(written, first));
     }
 
     private void onLoaded(StateResult result, ShareState state) {
@@ -121,10 +128,7 @@ public final class SharePartition {
         } else if (error() == Errors.NONE) {
             phase = Phase.ACTIVE;
             stateEpoch = state.stateEpoch();
-            records =
-                    new InFlightRecords(
-                            state.startOffset(),
-                            state.batches().stream().map(StateBatch::range).toList());
+            records = new InFlightRecords(state.startOffset(), state.ranges());
             owner.emit(
                     new Event.SharePartitionLoaded(
                             owner.nodeId(),

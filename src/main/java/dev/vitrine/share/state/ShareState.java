@@ -1,7 +1,10 @@
 package dev.vitrine.share.state;
 
+import dev.vitrine.event.ShareRange;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// What is stored about a share partition, or a change of it.
 ///
@@ -27,6 +30,22 @@ public record ShareState(
     static ShareState initial(int stateEpoch, long startOffset) {
         return new ShareState(
                 stateEpoch, 0, startOffset, startOffset == UNKNOWN ? UNKNOWN : 0, List.of());
+    }
+
+    /// A change that only notes this start offset, and leaves the stored one [#UNKNOWN].
+    public ShareState asNote() {
+        return new ShareState(
+                stateEpoch, leaderEpoch, UNKNOWN, UNKNOWN, List.of(StateBatch.note(startOffset)));
+    }
+
+    /// The offset of [#asNote].
+    public OptionalLong notedStart() {
+        return batches.stream().filter(StateBatch::isNote).mapToLong(StateBatch::firstOffset).min();
+    }
+
+    /// The records that were delivered or skipped.
+    public List<ShareRange> ranges() {
+        return batches.stream().filter(batch -> !batch.isNote()).map(StateBatch::range).toList();
     }
 
     /// The state after a change. The start offset never goes back.

@@ -35,6 +35,16 @@ public record StateBatch(long firstOffset, long lastOffset, byte state, short de
                 range.firstOffset(), range.lastOffset(), code, (short) range.deliveryCount());
     }
 
+    /// Marks an offset. It says that the record was never delivered, which is true of each record
+    /// without a batch. Any other batch replaces it.
+    static StateBatch note(long offset) {
+        return new StateBatch(offset, offset, AVAILABLE, (short) 0);
+    }
+
+    boolean isNote() {
+        return state == AVAILABLE && deliveryCount == 0;
+    }
+
     public ShareRange range() {
         DeliveryState known =
                 switch (state) {

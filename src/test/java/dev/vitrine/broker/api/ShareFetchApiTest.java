@@ -22,6 +22,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Arrays;
 import java.util.List;
@@ -137,8 +139,56 @@ class ShareFetchApiTest {
     }
 
     @Test
-    void aGroupCanBeginSomeTimeAgo() {
-        settings.put("share.auto.offset.reset", "by_duration:PT1M0.5S");
+    void earliestStillCountsAfterAMemberThatGotNothing() {
+        settings.clear();
+        append(3);
+        assertThat(fetch("ann", 9)).isEmpty();
+        leave();
+        settings.put("share.auto.offset.reset", "earliest");
+        append(1);
+
+        assertThat(fetch("bob", 9)).isEqualTo("0-3#1");
+        acknowledge("bob", 1, 3, ACCEPT);
+        leave();
+        assertThat(fetch("cat", 9)).isEqualTo("0-0#2");
+    }
+
+    @Test
+    void earliestComesTooLateAfterADelivery() {
+        settings.clear();
+        append(3);
+        fetch("ann", 9);
+        append(1);
+        assertThat(fetch("ann", 9)).isEqualTo("3-3#1");
+        leave();
+        settings.put("share.auto.offset.reset", "earliest");
+
+        assertThat(fetch("bob", 9)).isEqualTo("3-3#2");
+    }
+
+    @Test
+    void recordsThatArriveBetweenTwoMembersAreNotSkipped() {
+        settings.clear();
+        append(2);
+        fetch("ann", 9);
+        leave();
+        append(3);
+
+        assertThat(fetch("bob", 9)).isEqualTo("2-4#1");
+    }
+
+    @Test
+    void anExactLimitStopsAtTheLimitOfLocksInsideABatch() {
+        settings.put("share.partition.max.record.locks", "100");
+        append(400);
+
+        assertThat(fetch("ann", 150)).isEqualTo("0-99#1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PT1M0.5S", "pt1m0.5s"})
+    void aGroupCanBeginSomeTimeAgo(String duration) {
+        settings.put("share.auto.offset.reset", "by_duration:" + duration);
         append(1);
         pass(1);
         append(1);
@@ -207,6 +257,12 @@ class ShareFetchApiTest {
                         (short) 1,
                         0,
                         _ -> {});
+    }
+
+    /// Ends the sessions of all members.
+    private void leave() {
+        partitions.sessions().onConnectionClosed(1);
+        store.settle();
     }
 
     private void pass(long ms) {
