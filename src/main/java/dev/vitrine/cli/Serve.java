@@ -149,7 +149,8 @@ final class Serve implements Callable<Integer> {
         return setup.config(TimingPreset.PRODUCTION, data);
     }
 
-    /// Runs when the process receives a signal. Closes the cluster first and the recording last.
+    /// Runs when the process receives a signal. Waits until the recording and the cluster are
+    /// closed.
     private void quit() {
         quit.countDown();
         try {

@@ -66,6 +66,7 @@ public final class Cluster implements AutoCloseable {
     private final TimeSkipper skipper;
     private final Thread atExit = new Thread(this::close, "vitrine-close");
     private boolean closed;
+    private volatile Runnable beforeClose = () -> {};
 
     /// The nodes of all clusters that have this cluster's time.
     private final List<ManagedNode> timed;
@@ -613,6 +614,11 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /// Sets what runs before [#close] ends the nodes, also when a signal ends the process.
+    public void beforeClose(Runnable action) {
+        beforeClose = action;
+    }
+
     /// Ends all nodes and releases the folder and the ports. Nodes whose data is kept shut down
     /// cleanly, if there is enough time. A temporary folder is deleted.
     @Override
@@ -621,6 +627,7 @@ public final class Cluster implements AutoCloseable {
             return;
         }
         closed = true;
+        beforeClose.run();
         stepper.forgetRun();
         clock.setSlowdown(1);
         clock.resume();

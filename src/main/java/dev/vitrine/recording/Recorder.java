@@ -235,9 +235,13 @@ public final class Recorder implements AutoCloseable {
         return isFull ? file + " has reached the maximum number of events" : "";
     }
 
-    /// Writes the rest and closes the file. A file without events is deleted.
+    /// Writes the rest and closes the file. A file without events is deleted. A second call only
+    /// waits for the first.
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (closing.getCount() == 0) {
+            return;
+        }
         closing.countDown();
         try {
             thread.join();

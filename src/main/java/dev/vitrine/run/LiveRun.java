@@ -101,10 +101,12 @@ public final class LiveRun implements Run, AutoCloseable {
         return new Auditor(workload, new ClusterLogs(cluster, workload));
     }
 
-    /// Records everything that is not in the events: frames, record batches and the ledger.
+    /// Records everything that is not in the events: frames, record batches and the ledger. The
+    /// recording ends before the cluster does: that end is no failure of its brokers.
     ///
     /// @return the auditor, which finds lost records for the ledger
     public Auditor recordTo(Recorder recorder) {
+        cluster.beforeClose(recorder::close);
         cluster.keepFrames(true);
         cluster.captureBytes(recorder::add);
         workload.journal(recorder::add);

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -129,14 +131,23 @@ class ServeRecordTest {
         }
     }
 
-    @Test
-    void aRunThatIsStoppedIsWhole() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRunThatIsStoppedIsWholeAndHasOnlyTheKillsOfItsUser(boolean quits) throws Exception {
         try (Served served = servedWithThreeRecords()) {
-            served.stop();
+            if (quits) {
+                assertThat(served.answer("quit")).isEqualTo("done: quit");
+                assertThat(served.hasEnded()).isTrue();
+            } else {
+                served.stop();
+            }
         }
         try (Recording opened = RecordingFile.open(run)) {
             assertThat(opened.remark()).isEmpty();
-            assertThat(events(opened)).filteredOn(Event.NodeEnded.class::isInstance).hasSize(3);
+            assertThat(events(opened))
+                    .filteredOn(Event.NodeEnded.class::isInstance)
+                    .extracting(Event::node)
+                    .containsExactly(2);
         }
     }
 }
