@@ -45,7 +45,7 @@ import java.util.concurrent.TimeoutException;
 
 /// A cluster without a window: prints `READY bootstrap=…` once it serves, then carries out the
 /// actions it reads from standard input, one a line, and answers each on a line. Standard error
-/// says what the brokers refuse.
+/// says what the brokers refuse, and that the cluster's time lags.
 ///
 /// The end of standard input is not the end of the cluster; `quit` and SIGTERM are.
 @Command(
@@ -129,19 +129,26 @@ final class Serve implements Callable<Integer> {
                     .name("actions")
                     .start(() -> readActions(run.executor(), cluster.clock(), out));
             Runtime.getRuntime().addShutdownHook(new Thread(this::quit, "vitrine-quit"));
-            reportRefusalsUntilQuit(events);
+            reportUntilQuit(events, cluster);
             return 0;
         } finally {
             ended.countDown();
         }
     }
 
-    private void reportRefusalsUntilQuit(Subscription events) throws InterruptedException {
+    private void reportUntilQuit(Subscription events, Cluster cluster) throws InterruptedException {
         RefusalsFold refusals = new RefusalsFold();
         boolean quits = false;
+        boolean hasLagged = false;
         while (!quits) {
             quits = quit.await(LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
             events.drain(event -> refusals.apply(event, found -> warn(found.text().toString())));
+            if (!hasLagged && cluster.isLagging()) {
+                hasLagged = true;
+                warn(
+                        "the computer is busy, so the cluster's time runs slower than the clock;"
+                            + " locks, sessions and timeouts last longer than their settings say");
+            }
         }
     }
 

@@ -90,7 +90,12 @@ class PasswordsTest {
                         "--data=" + folder.resolve("data"),
                         "--record=" + folder.resolve("run.vitrine"));
         served.awaitReady();
-        address = served.errors().getLast().replaceAll("clients log in at |\\.$", "");
+        address =
+                served.errors().stream()
+                        .filter(line -> line.startsWith("clients log in at "))
+                        .findFirst()
+                        .orElseThrow()
+                        .replaceAll("clients log in at |\\.$", "");
         assertThat(served.answer("{\"createTopic\": {\"name\": \"orders\"}}")).startsWith("done");
         assertThat(
                         tool(

@@ -71,6 +71,10 @@ final class Served implements AutoCloseable {
         assertThat(hasEnded()).isTrue();
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     boolean hasEnded() throws InterruptedException {
         return process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
     }
