@@ -149,9 +149,13 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
             case GROUP_MAX_SIZE_REACHED ->
                     Message.of("group %s is full: %s", group, setting(maxSize()));
             case INCONSISTENT_GROUP_PROTOCOL ->
-                    Message.of(
-                            "its partition.assignment.strategy does not match that of group %s",
-                            group);
+                    cluster.isShareGroup(request.group())
+                            ? ofOtherType(group)
+                            : Message.of(
+                                    "its partition.assignment.strategy does not match that of group"
+                                            + " %s",
+                                    group);
+            case GROUP_ID_NOT_FOUND -> ofOtherType(group);
             case UNSUPPORTED_ASSIGNOR ->
                     Message.of(
                             "its group.remote.assignor is not among %s",
@@ -165,6 +169,18 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
                             setting(BrokerSettings.OFFSET_METADATA_MAX_BYTES));
             default -> Message.EMPTY;
         };
+    }
+
+    /// Empty unless a client joins a group of another type.
+    private Message ofOtherType(String group) {
+        if ((is(ApiKeys.JOIN_GROUP) || is(ApiKeys.CONSUMER_GROUP_HEARTBEAT))
+                && cluster.isShareGroup(request.group())) {
+            return Message.of("%s is a share group, so a consumer needs another group.id", group);
+        }
+        return is(ApiKeys.SHARE_GROUP_HEARTBEAT) && cluster.isConsumerGroup(request.group())
+                ? Message.of(
+                        "%s is a consumer group, so a share consumer needs another group.id", group)
+                : Message.EMPTY;
     }
 
     private Setting maxSize() {

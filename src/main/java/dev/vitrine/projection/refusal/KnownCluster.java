@@ -17,6 +17,9 @@ import java.util.Set;
 
 /// What the explanation of a refusal needs to know of the cluster.
 final class KnownCluster implements Copyable {
+    /// Further groups count as unknown.
+    private static final int GROUPS_MAX = 10_000;
+
     private final SettingsFold settings = new SettingsFold();
     private final Set<Integer> brokers = new HashSet<>();
 
@@ -25,6 +28,9 @@ final class KnownCluster implements Copyable {
 
     /// Why the controller did not create a topic that a client asked about.
     private final Map<String, Reason> notCreated = new HashMap<>();
+
+    /// Whether each group is a share group.
+    private final Map<String, Boolean> groups = new HashMap<>();
 
     void apply(Event event) {
         switch (event) {
@@ -55,6 +61,10 @@ final class KnownCluster implements Copyable {
             case Event.TopicCreationFailed e
                     when notCreated.size() < SnapshotLimits.MISSING_TOPICS_MAX ->
                     notCreated.put(e.topic(), e.why());
+            case Event.GroupChanged e
+                    when groups.size() < GROUPS_MAX || groups.containsKey(e.group()) ->
+                    groups.put(e.group(), e.protocolType().equals("share"));
+            case Event.GroupDeleted e -> groups.remove(e.group());
             default -> {}
         }
     }
@@ -69,6 +79,14 @@ final class KnownCluster implements Copyable {
 
     boolean exists(String topic) {
         return topics.containsKey(topic);
+    }
+
+    boolean isShareGroup(String group) {
+        return groups.getOrDefault(group, false);
+    }
+
+    boolean isConsumerGroup(String group) {
+        return groups.containsKey(group) && !isShareGroup(group);
     }
 
     Optional<Reason> whyNotCreated(String topic) {

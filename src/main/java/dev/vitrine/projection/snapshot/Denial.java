@@ -30,15 +30,62 @@ public sealed interface Denial {
             String resourceType,
             String resourceName)
             implements Denial {
+        /// The requests that a client sends before it reads or writes, and that need only Describe.
+        private static final Set<String> BEFORE_WORK =
+                Set.of(
+                        "Metadata",
+                        "FindCoordinator",
+                        "OffsetFetch",
+                        "ListOffsets",
+                        "ConsumerGroupHeartbeat",
+                        "ShareGroupHeartbeat");
+
         @Override
         public Message message() {
-            return Message.of(
-                    "user %s lacks the right %s on %s",
-                    user, AclRule.wordOf(operation), resource());
+            Message lacks =
+                    Message.of("user %s lacks the right %s on %s", user, right(), resource());
+            if (!isOnlyTheFirstCheck()) {
+                return lacks;
+            }
+            return switch (resourceType) {
+                case AclRule.GROUP ->
+                        Message.of(
+                                "%s; a consumer needs Read on the group, which includes Describe",
+                                lacks);
+                case AclRule.TOPIC ->
+                        Message.of(
+                                "%s; a producer needs Write on the topic and a consumer Read, which"
+                                        + " both include Describe",
+                                lacks);
+                case AclRule.TRANSACTIONAL_ID ->
+                        Message.of(
+                                "%s; a producer needs Write on it, which includes Describe", lacks);
+                default -> lacks;
+            };
         }
 
+        /// With this right alone, a producer or consumer would fail at a later request. A tool that
+        /// only looks sends the same requests, and needs no more.
+        private boolean isOnlyTheFirstCheck() {
+            return operation.equals("DESCRIBE") && BEFORE_WORK.contains(api);
+        }
+
+        /// A producer gets its id with Write on any topic (KIP-679). The broker reports the older
+        /// right IdempotentWrite, with which the producer still could write nothing.
+        private boolean isOfProducerId() {
+            return operation.equals("IDEMPOTENT_WRITE");
+        }
+
+        /// The missing right, as `kafka-acls` takes it.
+        public String right() {
+            return AclRule.wordOf(isOfProducerId() ? "WRITE" : operation);
+        }
+
+        /// On what [#right] is missing.
         public Message resource() {
-            return AclRule.resource(resourceType, resourceName);
+            return isOfProducerId()
+                    ? Message.of("its topic")
+                    : AclRule.resource(resourceType, resourceName);
         }
 
         public boolean isOfTopic(String topic) {
@@ -48,6 +95,11 @@ public sealed interface Denial {
         /// Whether an ACL allows or denies just this. To allow some operations also allows
         /// Describe.
         public boolean isDecidedBy(AclRule acl) {
+            if (isOfProducerId() && acl.resourceType().equals(AclRule.TOPIC)) {
+                return acl.isFor(user)
+                        && acl.allows()
+                        && Set.of("WRITE", "ALL").contains(acl.operation());
+            }
             Set<String> implying =
                     switch (operation) {
                         case "DESCRIBE" -> Set.of("READ", "WRITE", "DELETE", "ALTER");

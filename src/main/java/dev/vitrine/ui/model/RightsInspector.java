@@ -57,7 +57,7 @@ record RightsInspector(Snapshot snapshot) {
             details.add(
                     new Detail(
                             say("Missing right"),
-                            AclRule.wordOf(right.operation()),
+                            right.right(),
                             say(right.resource()),
                             Severity.BAD));
         } else if (denial instanceof Denial.OfLogin login) {

@@ -159,7 +159,7 @@ record RefusedLines(
                             List.of(
                                     say("refused"),
                                     say("missing right:"),
-                                    say("%s on", AclRule.wordOf(right.operation())),
+                                    say("%s on", right.right()),
                                     say(right.resource()));
                 };
         List<String> lines =

@@ -103,6 +103,46 @@ class RefusalsTest {
                 .endsWith(end);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    share | JoinGroup | INCONSISTENT_GROUP_PROTOCOL | cooks is a share group, so a consumer needs another group.id
+                    share | ConsumerGroupHeartbeat | GROUP_ID_NOT_FOUND | cooks is a share group, so a consumer needs another group.id
+                    classic | ShareGroupHeartbeat | GROUP_ID_NOT_FOUND | cooks is a consumer group, so a share consumer needs another group.id
+                    consumer | ShareGroupHeartbeat | GROUP_ID_NOT_FOUND | cooks is a consumer group, so a share consumer needs another group.id
+                    classic | JoinGroup | INCONSISTENT_GROUP_PROTOCOL | its partition.assignment.strategy does not match that of group cooks
+                    """)
+    void memberThatDoesNotFitItsGroupLearnsWhatToChange(
+            String type, String api, String error, String end) {
+        emit(new Event.GroupChanged(1, 0, "cooks", type, "Empty", 1, "", "", List.of()));
+
+        refuse("camera", api, "cooks", error);
+
+        assertThat(said).singleElement().asString().endsWith(end);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    InitProducerId | IDEMPOTENT_WRITE | CLUSTER | Write on its topic
+                    FindCoordinator | DESCRIBE | GROUP | Describe on group a; a consumer needs Read on the group, which includes Describe
+                    OffsetFetch | DESCRIBE | GROUP | Describe on group a; a consumer needs Read on the group, which includes Describe
+                    FindCoordinator | DESCRIBE | TRANSACTIONAL_ID | Describe on transactional.id a; a producer needs Write on it, which includes Describe
+                    Metadata | DESCRIBE | TOPIC | Describe on topic a; a producer needs Write on the topic and a consumer Read, which both include Describe
+                    DescribeGroups | DESCRIBE | GROUP | Describe on group a
+                    Produce | WRITE | TOPIC | Write on topic a
+                    """)
+    void missingRightNamesTheRightThatHelps(String api, String operation, String type, String end) {
+        emit(new Event.AccessDenied(1, 0, 7, "camera", "User:ann", api, operation, type, "a"));
+
+        assertThat(said)
+                .containsExactly("broker 1 refused client camera: user ann lacks the right " + end);
+    }
+
     @Test
     void anotherClientOrTopicIsSaidAgainButNotAfterAKeyframe() {
         refuse("camera", "Produce", "text", "MESSAGE_TOO_LARGE");

@@ -88,6 +88,29 @@ final class RightsSignsTest {
     }
 
     @Test
+    void refusedProducerIdEndsWithTheRightToWriteToATopic() {
+        script.emit(
+                new Event.AccessDenied(
+                        1,
+                        script.nowMs(),
+                        script.connection("app", 1),
+                        "app",
+                        "User:ann",
+                        "InitProducerId",
+                        "IDEMPOTENT_WRITE",
+                        "CLUSTER",
+                        "kafka-cluster"));
+        assertThat(new DrawnTexts(script).of(new StageLayout(), null))
+                .contains("user ann lacks the right Write on its topic")
+                .noneMatch(text -> text.contains("IdempotentWrite"));
+
+        acl(1, 100, true, "READ", true);
+        assertThat(rights().denials()).containsKey("app");
+        acl(1, 101, true, "WRITE", true);
+        assertThat(rights().denials()).isEmpty();
+    }
+
+    @Test
     void refusalStaysUntilAnAclAllowsItAndNoneDeniesIt() {
         acl(1, 100, true, "READ", true);
         acl(1, 101, true, "ALL", false);
