@@ -131,7 +131,8 @@ final class BrokerRole implements IsrPort {
         backlog = new ReplicaBacklog(nodeId, replicas, this::apply, this::removeIfStray);
         registration = new Registration(config, env, channel, this::appliedOffset);
         proposals = new IsrProposals(nodeId, env, channel, registration::epoch, this::epochOf);
-        throttles = new Throttles(metadata, env.clock(), events);
+        throttles =
+                new Throttles(metadata, env.clock(), id -> env.host().usesMachineTime(id), events);
         fetcher =
                 new Fetcher(
                         nodeId,

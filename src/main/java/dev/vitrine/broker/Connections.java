@@ -11,6 +11,7 @@ import dev.vitrine.env.Peer;
 import dev.vitrine.env.PortKind;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Reason;
+import dev.vitrine.quota.Pause;
 import dev.vitrine.security.Authorizer;
 import dev.vitrine.security.LoginRules;
 import dev.vitrine.security.PlainUsers;
@@ -57,8 +58,8 @@ final class Connections implements ApiRequest.Answer {
     private final Map<Listener, EnumMap<ApiKeys, Handler>> handlers = new EnumMap<>(Listener.class);
     private final TreeMap<Long, Connection> open = new TreeMap<>();
 
-    /// When each throttled connection is read again.
-    private final TreeMap<Long, Long> throttledUntilMs = new TreeMap<>();
+    /// By throttled connection.
+    private final TreeMap<Long, Pause> pauses = new TreeMap<>();
 
     private static final class Connection {
         final Peer.Inbound peer;
@@ -134,7 +135,7 @@ final class Connections implements ApiRequest.Answer {
 
     void onClosed(long connection) {
         Connection closed = open.remove(connection);
-        throttledUntilMs.remove(connection);
+        pauses.remove(connection);
         if (closed == null) {
             return;
         }
@@ -278,7 +279,7 @@ final class Connections implements ApiRequest.Answer {
             answer(id, connection, call.request(), Frames.failure(call.request()));
         }
         if (call.throttleMs() > 0) {
-            throttledUntilMs.put(id, now() + call.throttleMs());
+            pauses.put(id, call.pause(env.clock()));
         } else {
             env.transport().unmute(id);
         }
@@ -289,16 +290,16 @@ final class Connections implements ApiRequest.Answer {
     /// @return when the next pause ends
     long endThrottles() {
         long next = Node.NEVER;
-        if (throttledUntilMs.isEmpty()) {
+        if (pauses.isEmpty()) {
             return next;
         }
-        for (var each = throttledUntilMs.entrySet().iterator(); each.hasNext(); ) {
-            Map.Entry<Long, Long> pause = each.next();
-            if (pause.getValue() <= now()) {
+        for (var each = pauses.entrySet().iterator(); each.hasNext(); ) {
+            Map.Entry<Long, Pause> pause = each.next();
+            if (pause.getValue().isOver(env.clock())) {
                 env.transport().unmute(pause.getKey());
                 each.remove();
             } else {
-                next = Math.min(next, pause.getValue());
+                next = Math.min(next, pause.getValue().deadlineMs(env.clock()));
             }
         }
         return next;

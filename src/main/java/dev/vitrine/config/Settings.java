@@ -101,6 +101,11 @@ public final class Settings {
         return names.stream().anyMatch(broker.overrides::containsKey) ? Source.SET : Source.DEFAULT;
     }
 
+    /// Whether a setting of a broker was set while the broker ran.
+    public boolean isSetWhileRunning(Setting setting) {
+        return dynamic.contains(setting.name());
+    }
+
     /// These settings with changes that were made while the broker ran.
     public Settings changedBy(Map<String, String> changes) {
         NavigableSet<String> names = new TreeSet<>(dynamic);

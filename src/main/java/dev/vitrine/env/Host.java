@@ -13,4 +13,10 @@ public interface Host {
     default String chosenError(int apiKey, String clientId) {
         return "";
     }
+
+    /// Whether a client waits by [Clock#machineMs]. The application's own clients use the cluster's
+    /// time.
+    default boolean usesMachineTime(String clientId) {
+        return false;
+    }
 }

@@ -359,6 +359,15 @@ public final class Cluster implements AutoCloseable {
         return keeper.clients();
     }
 
+    /// Publishes an event of a client that uses [#clientClock]. From its start on, the brokers
+    /// measure its quotas in the cluster's time.
+    public void publishOfClient(Event event) {
+        if (event instanceof Event.ClientStarted started) {
+            network.ownClients().add(started.client());
+        }
+        hub.publish(event);
+    }
+
     /// Whether the computer is so busy that the time is noticeably slower than it should be.
     public boolean isLagging() {
         return keeper.isLagging();

@@ -91,6 +91,16 @@ public final class DilatableClock implements Clock {
         return nowMs() - timeOf(dateMs);
     }
 
+    @Override
+    public long machineMs() {
+        return Math.floorDiv(nanoTime.getAsLong(), NANOS_PER_MS);
+    }
+
+    @Override
+    public long timeAt(long machineMs) {
+        return nowMs() + Math.ceilDiv(machineMs - machineMs(), slowdown());
+    }
+
     /// The cluster's time at a date.
     long timeOf(long dateMs) {
         return outside.timeOf(dateMs);

@@ -511,6 +511,11 @@ final class LiveNode {
                     : network.chosenError(apiKey, clientId, id(), this::report);
         }
 
+        @Override
+        public boolean usesMachineTime(String clientId) {
+            return !network.ownClients().has(clientId);
+        }
+
         private void report(Fault end) {
             events.accept(new Event.FaultInjected(Event.OUTSIDE, pace.nowMs(), end.text()));
         }

@@ -27,6 +27,7 @@ final class Network {
     private final AtomicLong arrivals = new AtomicLong();
     private final ArrayDeque<SocketChannel> buried = new ArrayDeque<>();
     private final FrameTap tap = new FrameTap();
+    private final OwnClients ownClients = new OwnClients();
     private volatile Links links = Links.CLEAR;
 
     /// The ports of a node. They stay the same while the node is down.
@@ -82,6 +83,10 @@ final class Network {
     /// Keeps the requests and responses of the nodes.
     FrameTap tap() {
         return tap;
+    }
+
+    OwnClients ownClients() {
+        return ownClients;
     }
 
     Links links() {

@@ -9,6 +9,8 @@ final class NodeClock implements Clock {
     private long skewMs;
     private long nowMs;
     private long dateMs;
+    private long machineMs;
+    private int slowdown;
 
     NodeClock(DilatableClock clock, long skewMs) {
         this.clock = clock;
@@ -22,6 +24,8 @@ final class NodeClock implements Clock {
         long clusterMs = clock.nowMs();
         nowMs = Math.max(nowMs, clusterMs + skewMs);
         dateMs = clock.dateMs() + nowMs - clusterMs;
+        machineMs = clock.machineMs();
+        slowdown = clock.slowdown();
     }
 
     /// Sets the clock ahead, or behind. It waits instead of running backwards.
@@ -48,6 +52,16 @@ final class NodeClock implements Clock {
     @Override
     public long ageMs(long ofDateMs) {
         return nowMs - clock.timeOf(ofDateMs);
+    }
+
+    @Override
+    public long machineMs() {
+        return machineMs;
+    }
+
+    @Override
+    public long timeAt(long laterMachineMs) {
+        return nowMs + Math.ceilDiv(laterMachineMs - machineMs, slowdown);
     }
 
     /// Like [DilatableClock#nanosUntil], for a time of this clock.

@@ -14,7 +14,8 @@ import java.util.LinkedHashMap;
 /// such a quota, and computes the pause that brings the mean back to the quota.
 ///
 /// Clients share a rate if they agree in all parts that the quota's entity has. So all clients of a
-/// user share the user's quota, and each client id has the default for itself.
+/// user share the user's quota, and each client id has the default for itself. Each [ClientTime]
+/// has rates of its own.
 public final class ClientQuota {
     /// Rates that are measured. Then the one that was unused for the longest time is forgotten.
     static final int RATES_MAX = 10_000;
@@ -22,7 +23,9 @@ public final class ClientQuota {
     private final QuotaKey key;
     private final QuotaTable table;
     private final Windows windows;
-    private final LinkedHashMap<QuotaEntity, Rate> rates = new LinkedHashMap<>();
+    private final LinkedHashMap<Clients, Rate> rates = new LinkedHashMap<>();
+
+    private record Clients(QuotaEntity entity, ClientTime time) {}
 
     /// A client is over a limit, and must pause.
     public record Throttle(QuotaTable.Limit limit, int ms) {}
@@ -51,9 +54,15 @@ public final class ClientQuota {
     /// Counts bytes of a client.
     ///
     /// @param isWithheld whether bytes that exceed the quota are not sent, and so do not count
+    /// @param nowMs in `time`
     /// @return null if the client need not pause
     public @Nullable Throttle count(
-            String user, String clientId, int bytes, boolean isWithheld, long nowMs) {
+            String user,
+            String clientId,
+            int bytes,
+            boolean isWithheld,
+            ClientTime time,
+            long nowMs) {
         QuotaTable.Limit limit = table.limit(key, user, clientId);
         if (limit == null) {
             return null;
@@ -61,10 +70,12 @@ public final class ClientQuota {
         QuotaEntity entity = limit.entity();
         Rate rate =
                 rateOf(
-                        new QuotaEntity(
-                                entity.user() == null ? null : user,
-                                entity.clientId() == null ? null : clientId,
-                                null));
+                        new Clients(
+                                new QuotaEntity(
+                                        entity.user() == null ? null : user,
+                                        entity.clientId() == null ? null : clientId,
+                                        null),
+                                time));
         rate.record(windows, bytes, nowMs);
         double excess = rate.measure(windows, nowMs) / limit.value() - 1;
         int ms =
@@ -81,7 +92,7 @@ public final class ClientQuota {
         return new Throttle(limit, ms);
     }
 
-    private Rate rateOf(QuotaEntity clients) {
+    private Rate rateOf(Clients clients) {
         Rate rate = rates.computeIfAbsent(clients, _ -> new Rate());
         rates.putLast(clients, rate);
         if (rates.size() > RATES_MAX) {

@@ -77,9 +77,13 @@ public final class ReplicationThrottle {
                         started.intOf(BrokerSettings.REPLICATION_QUOTA_WINDOW_SIZE_SECONDS));
     }
 
-    /// A setting of the broker or of a topic has changed.
+    /// A setting of the broker or of a topic has changed. As in Kafka, a limit from the broker's
+    /// start has no effect.
     public void onSettingsChanged(Settings ofBroker) {
-        limit = ofBroker.find(limitSetting).map(Long::parseLong).orElse(NO_LIMIT);
+        limit =
+                ofBroker.isSetWhileRunning(limitSetting)
+                        ? ofBroker.find(limitSetting).map(Long::parseLong).orElse(NO_LIMIT)
+                        : NO_LIMIT;
         listed.clear();
     }
 

@@ -38,7 +38,8 @@ public final class LiveRun implements Run, AutoCloseable {
     /// @param isAnnounced whether Kafka's tools find it without an address
     private LiveRun(Cluster cluster, TimingPreset timings, boolean isStored, boolean isAnnounced) {
         this.cluster = cluster;
-        this.workload = new Workload(cluster::bootstrap, cluster.clientClock(), cluster.hub());
+        this.workload =
+                new Workload(cluster::bootstrap, cluster.clientClock(), cluster::publishOfClient);
         this.executor = new ActionExecutor(cluster, workload, timings);
         this.timings = timings;
         this.announced = isAnnounced ? RunningClusters.ofUser().add(cluster.bootstrap()) : null;

@@ -65,7 +65,6 @@ public final class LiveCluster implements AutoCloseable {
 
     public final Cluster cluster;
     final Admin admin;
-    private final EventHub hub;
     private final Subscription events;
     private final Projector projector = new Projector();
 
@@ -81,7 +80,6 @@ public final class LiveCluster implements AutoCloseable {
 
     private LiveCluster(
             ClusterConfig config, Map<String, String> more, LongSupplier dateMs, EventHub hub) {
-        this.hub = hub;
         events = hub.open(1 << 20);
         TreeMap<String, String> settings = new TreeMap<>(QUICK);
         settings.putAll(more);
@@ -135,7 +133,7 @@ public final class LiveCluster implements AutoCloseable {
 
     /// The lesson's own clients, whose events are heard too.
     public Workload workload() {
-        return new Workload(cluster::bootstrap, cluster.clientClock(), hub);
+        return new Workload(cluster::bootstrap, cluster.clientClock(), cluster::publishOfClient);
     }
 
     Map<String, Object> client(Object... more) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -60,24 +61,50 @@ final class QuotasTest {
                                             "consumer_byte_rate",
                                             6500.0)));
             try (var shop = kafka.producer("client.id", "shop", "acks", "0", "linger.ms", 0)) {
+                shop.partitionsFor("orders");
+                long beganNanos = System.nanoTime();
                 shop.send(new ProducerRecord<>("orders", "x".repeat(13_000))).get();
                 shop.send(new ProducerRecord<>("orders", "small")).get();
                 Snapshot now =
                         kafka.await(
                                 "both are stored", it -> it.partition("orders", 0).logEnd() == 2);
 
-                List<Long> readAtMs =
-                        now.messages().stream()
-                                .filter(each -> each.api().equals("Produce"))
-                                .map(Snapshot.Message::atMs)
-                                .toList();
-                assertThat(readAtMs.getLast() - readAtMs.getFirst()).isGreaterThan(1_000);
+                // The pause is in the machine's time. The cluster's time may lag behind that.
+                assertThat(Duration.ofNanos(System.nanoTime() - beganNanos))
+                        .isGreaterThan(Duration.ofSeconds(1));
                 assertThat(now.activity())
                         .extracting(Snapshot.ActivityLine::text)
                         .containsOnlyOnce(
                                 "broker 1 throttles client shop: it exceeds the quota"
                                         + " producer_byte_rate=6500 of client-id=shop");
             }
+        }
+    }
+
+    /// A longer pause than announced makes a client repeat its request.
+    @Test
+    void slowMotionDoesNotLengthenThePauseOfAnOutsideClient() throws Exception {
+        try (LiveCluster kafka = LiveCluster.of(1, Map.of("quota.window.num", "2"));
+                Workload workload = kafka.workload();
+                var shop = kafka.producer("client.id", "shop", "acks", "0", "linger.ms", 0)) {
+            kafka.createTopic("orders", 1, 1);
+            workload.administrator().set(SHOP, "producer_byte_rate", "6500");
+            kafka.heardEverywhere();
+            kafka.cluster.clock().setSlowdown(10);
+
+            shop.send(new ProducerRecord<>("orders", "x".repeat(13_000))).get();
+            shop.send(new ProducerRecord<>("orders", "small")).get();
+            Snapshot now =
+                    kafka.await("both are stored", it -> it.partition("orders", 0).logEnd() == 2);
+
+            // The pause is a second of the machine, which is 100 ms of the cluster.
+            List<Long> readAtMs =
+                    now.messages().stream()
+                            .filter(each -> each.api().equals("Produce"))
+                            .map(Snapshot.Message::atMs)
+                            .toList();
+            assertThat(now.throttling().clients()).isNotEmpty();
+            assertThat(readAtMs.getLast() - readAtMs.getFirst()).isLessThan(1_000);
         }
     }
 

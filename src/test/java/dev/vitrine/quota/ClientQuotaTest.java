@@ -22,7 +22,8 @@ final class ClientQuotaTest {
     }
 
     private int pauseMs(String user, String clientId, int bytes) {
-        ClientQuota.Throttle throttle = quota.count(user, clientId, bytes, false, nowMs);
+        ClientQuota.Throttle throttle =
+                quota.count(user, clientId, bytes, false, ClientTime.CLUSTER, nowMs);
         return throttle == null ? 0 : throttle.ms();
     }
 
@@ -87,7 +88,8 @@ final class ClientQuotaTest {
     void withheldBytesDoNotCount() {
         set(null, "shop", 100.0);
 
-        assertThat(quota.count("ann", "shop", 5_000, true, nowMs).ms()).isEqualTo(40_000);
+        assertThat(quota.count("ann", "shop", 5_000, true, ClientTime.CLUSTER, nowMs).ms())
+                .isEqualTo(40_000);
         assertThat(pauseMs("ann", "shop", 1_000)).isZero();
     }
 }

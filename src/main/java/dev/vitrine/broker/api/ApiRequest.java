@@ -1,6 +1,9 @@
 package dev.vitrine.broker.api;
 
+import dev.vitrine.env.Clock;
 import dev.vitrine.env.Invariant;
+import dev.vitrine.quota.ClientTime;
+import dev.vitrine.quota.Pause;
 import dev.vitrine.security.Login;
 import dev.vitrine.security.Rights;
 import dev.vitrine.wire.Frames;
@@ -35,6 +38,7 @@ public final class ApiRequest {
     private Errors refusal = Errors.NONE;
     private Runnable whenAbandoned = () -> {};
     private int throttleMs;
+    private ClientTime throttleTime = ClientTime.CLUSTER;
 
     /// @param address where the client connected from, `127.0.0.1:43210`
     public ApiRequest(
@@ -158,8 +162,14 @@ public final class ApiRequest {
     }
 
     /// Keeps the connection muted for a while after the answer.
-    void throttle(int ms) {
+    void throttle(int ms, ClientTime time) {
         throttleMs = ms;
+        throttleTime = time;
+    }
+
+    /// A pause of [#throttleMs] that begins now.
+    public Pause pause(Clock clock) {
+        return new Pause(throttleTime, throttleTime.nowMs(clock) + throttleMs);
     }
 
     /// 0 if the client is not throttled.

@@ -4,6 +4,7 @@ import dev.vitrine.config.QuotaKey;
 import dev.vitrine.env.Clock;
 import dev.vitrine.event.Event;
 import dev.vitrine.quota.ClientQuota;
+import dev.vitrine.quota.ClientTime;
 import dev.vitrine.quota.QuotaTable;
 import dev.vitrine.quota.ReplicationThrottle;
 
@@ -11,6 +12,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The quotas and replication limits of one broker, as its APIs use them.
 ///
@@ -20,6 +22,7 @@ import java.util.function.Consumer;
 public final class Throttles {
     private final MetadataView metadata;
     private final Clock clock;
+    private final Predicate<String> usesMachineTime;
     private final Consumer<Event> events;
     private final QuotaTable table;
     private final ClientQuota produced;
@@ -27,9 +30,15 @@ public final class Throttles {
     private final ReplicationThrottle leader;
     private final ReplicationThrottle follower;
 
-    public Throttles(MetadataView metadata, Clock clock, Consumer<Event> events) {
+    /// @param usesMachineTime by client id
+    public Throttles(
+            MetadataView metadata,
+            Clock clock,
+            Predicate<String> usesMachineTime,
+            Consumer<Event> events) {
         this.metadata = metadata;
         this.clock = clock;
+        this.usesMachineTime = usesMachineTime;
         this.events = events;
         this.table = metadata.image().quotas();
         this.produced = new ClientQuota(QuotaKey.PRODUCER_BYTE_RATE, table, metadata.started());
@@ -89,10 +98,13 @@ public final class Throttles {
     }
 
     private void count(ClientQuota quota, ApiRequest call, int bytes, boolean isWithheld) {
+        ClientTime time =
+                usesMachineTime.test(call.clientId()) ? ClientTime.MACHINE : ClientTime.CLUSTER;
         ClientQuota.Throttle throttle =
-                quota.count(user(call), call.clientId(), bytes, isWithheld, clock.nowMs());
+                quota.count(
+                        user(call), call.clientId(), bytes, isWithheld, time, time.nowMs(clock));
         if (throttle != null) {
-            call.throttle(throttle.ms());
+            call.throttle(throttle.ms(), time);
             events.accept(
                     new Event.ClientThrottled(
                             metadata.nodeId(),

@@ -117,6 +117,7 @@ public final class CausesFold implements Copyable {
             case Event.RequestReceived e -> {
                 errors.received(e);
                 obstacles.received(e);
+                throttling.received(e);
             }
             case Event.ClientDisconnected e -> {
                 errors.disconnected(e);

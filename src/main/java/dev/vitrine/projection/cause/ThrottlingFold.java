@@ -95,6 +95,18 @@ final class ThrottlingFold implements Copyable {
                 new Follower(e, cause));
     }
 
+    /// In slow motion, the pause of an outside client takes less of the cluster's time than it
+    /// says. A request that is read much too early shows that it is over.
+    void received(Event.RequestReceived e) {
+        if (e.fromNode() == Event.OUTSIDE && !clients.isEmpty()) {
+            endPauses(each ->
+                    each.last().node() == e.node()
+                            && each.last().connection() == e.connection()
+                            && e.atMs() > each.last().atMs()
+                            && e.atMs() < endMs(each) - BETWEEN_PAUSES_MS);
+        }
+    }
+
     /// A pause ends with its connection.
     void disconnected(Event.ClientDisconnected e) {
         endPauses(each ->

@@ -62,7 +62,7 @@ final class OneBroker {
                             id, id, "i" + id, "127.0.0.1", 9_000 + id, "rack" + id, false, false));
         }
         metadata = new MetadataView(ID, "cluster", started, image, () -> ID);
-        throttles = new Throttles(metadata, env.clock(), events::add);
+        throttles = new Throttles(metadata, env.clock(), _ -> false, events::add);
         replicas = start();
     }
 

@@ -199,6 +199,34 @@ final class WaitsTest extends EventsByHand {
                         "broker 1 throttles shop");
     }
 
+    /// In slow motion, the pause of an outside client takes less of the cluster's time.
+    @Test
+    void pauseIsOverWhenTheBrokerReadsTheNextRequest() {
+        QuotaEntity entity = new QuotaEntity(null, "shop", null);
+        shop("all", 4);
+        emit(
+                new Event.ClientThrottled(
+                        1, now, 7, "shop", entity, "producer_byte_rate", 100, 2_000));
+        now += 200;
+        emit(
+                new Event.RequestReceived(
+                        1,
+                        now,
+                        7,
+                        Event.OUTSIDE,
+                        "shop",
+                        "Metadata",
+                        9,
+                        1,
+                        50,
+                        "",
+                        Map.of(),
+                        "",
+                        List.of()));
+
+        assertThat(ask(SHOP)).startsWith("Nothing holds back shop: 4 records on the way.");
+    }
+
     @Test
     void throttledFollowerIsExplainedByTheLimit() {
         String limit = "leader.replication.throttled.rate";
