@@ -120,10 +120,14 @@ class ConformancePageTest {
                 - The voters of a new cluster elect their first leader within a quarter of
                   `controller.quorum.election.timeout.ms`, so that the cluster starts quickly. In Kafka they first wait
                   for a leader, for this time or up to twice as long.
-                - With fewer than three brokers, `__consumer_offsets` and `__transaction_state` have a replica on each of
-                  them. Kafka cannot create these topics there unless `offsets.topic.replication.factor` and
-                  `transaction.state.log.replication.factor` are lower. Here a cluster of one broker works with the
-                  default settings.
+                - With fewer than three brokers, `__consumer_offsets`, `__transaction_state` and `__share_group_state`
+                  have a replica on each of them. Kafka cannot create these topics there unless
+                  `offsets.topic.replication.factor`, `transaction.state.log.replication.factor` and
+                  `share.coordinator.state.topic.replication.factor` are lower. Without the last one, its share
+                  consumers get nothing. Here a cluster of one broker works with the default settings.
+                - Locks, sessions, logins and the ages of records use the cluster's time, which waits for a busy computer
+                  ([CLIENTS.md](CLIENTS.md#a-busy-computer-and-slow-motion)). Vitrine then accepts a late acknowledgement
+                  or an old timestamp that Kafka refuses. So a busy computer causes no failure in a lesson.
                 - A log that retention has emptied keeps its producers over a restart, until they expire. Kafka forgets
                   them, and then accepts an old epoch again. Here a fenced producer stays fenced.
                 - A producer can reach epoch 32767 after a change of `transaction.version`, or from the data folder of
@@ -133,6 +137,16 @@ class ConformancePageTest {
                   the next record.
                 - A share fetch reads at most 1 MiB of a partition, or one batch. When records have failed often, Kafka
                   delivers halves of the range that was first acquired, and Vitrine halves of their batch in the log.
+                - A share group with `earliest` or `by_duration` keeps the start offset of its first fetch. Kafka chooses
+                  again until the first acknowledgement. So here a later choice cannot skip records.
+                - `by_duration` counts back from the machine's date, as in Kafka, and not in the cluster's time like
+                  retention. Clients compare it with the timestamps of their records.
+                - An acknowledgement for a deleted topic gets UNKNOWN_TOPIC_ID. Kafka has an internal error.
+                - SCRAM accepts a user name with letters outside ASCII, such as `jürgen`. Kafka creates this user, but
+                  refuses the login. SCRAM also accepts the wrong nonce of librdkafka before 2.6.1, which Kafka refuses.
+                  Neither lets in a client without the password, and a class can use its own names and older clients.
+                - A client may send ApiVersions twice before its login, and choose another mechanism when it logs in
+                  again as the same user. Kafka's code refuses both. Only the author of a client library would notice.
                 - Without `sasl.enabled.mechanisms`, PLAIN and SCRAM are enabled. Kafka's default is Kerberos.
                 - The settings of a broker do not list its port for other brokers. Nodes need no ACL there.
                 - A broker that has stopped cleanly may register again at once. Kafka rejects it with
