@@ -72,7 +72,7 @@ final class ChallengeJourneyTest {
             assertThat(text(open, "#test-verdict")).isEqualTo("✓ Test passed");
             assertThat(isDone(open, file)).isTrue();
 
-            Path run = folder.resolve("proof.vitrine");
+            Path run = folder.resolve("solved.vitrine");
             open.means(run);
             open.press("#second-button");
             Await.until("the saved run", () -> said(open).equals("Saved: " + run));

@@ -174,7 +174,7 @@ final class ChallengeStrip extends Strip {
         main.setDisable(state == State.STARTING || state == State.TESTING);
         main.setVisible(state != State.PASSED || !next.isEmpty());
         second.setText(
-                say(state == State.PASSED ? "Save as proof…" : "See what happened to the records"));
+                say(state == State.PASSED ? "Save this run…" : "See what happened to the records"));
         second.setVisible(state == State.PASSED || state == State.FAILED);
     }
 
