@@ -17,4 +17,9 @@ public record Wait(
     public Wait(String text, ParsedExpression until, long withinMs) {
         this(text, until, withinMs, false, false);
     }
+
+    /// Whether the lesson says in words what it waits for.
+    public boolean hasOwnText() {
+        return !text.equals(until.toString());
+    }
 }

@@ -454,12 +454,14 @@ public final class Player implements AutoCloseable {
     private Optional<LessonFailedException> awaitAll(
             List<Wait> waits, Preview preview, Audience audience) throws InterruptedException {
         for (Wait wait : waits) {
-            audience.onWait(wait.text());
+            // A condition often has the answer to the step's question.
+            String awaited = wait.hasOwnText() ? wait.text() : say("the result of this step");
+            audience.onWait(awaited);
             Expression until = wait.until().expression();
             long withinMs = Math.min(wait.withinMs(), waitMsMax);
             ExpressionEvaluator evaluator =
                     observer.awaitTrue(until, withinMs, preview, wait.delivers());
-            String stillWaiting = say("The lesson still waits for %s.", wait.text());
+            String stillWaiting = say("The lesson still waits for %s.", awaited);
             while (!evaluator.holds(until) && !wait.isOptional()) {
                 if (observer.isMeasuring()) {
                     audience.onWaitMissed(wait.text());
@@ -467,7 +469,7 @@ public final class Player implements AutoCloseable {
                 }
                 switch (repairs.afterFailure(stillWaiting, audience)) {
                     case TRY_AGAIN -> {
-                        audience.onWait(wait.text());
+                        audience.onWait(awaited);
                         evaluator = observer.awaitTrue(until, withinMs, preview, wait.delivers());
                     }
                     case GO_ON -> {

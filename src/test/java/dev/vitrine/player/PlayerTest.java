@@ -65,6 +65,31 @@ final class PlayerTest {
         assertThat(outcome.wrong()).isEmpty();
     }
 
+    /// A condition often has the answer to the step's question.
+    @Test
+    void waitWithoutATextDoesNotShowItsCondition() throws Exception {
+        Lesson lesson =
+                lesson(
+                        """
+                        { "wait": [{ "until": "failed(shop) == 0" },
+                                   { "for": "the shop", "until": "failed(shop) == 0" }] }
+                        """);
+        List<String> shown = new ArrayList<>();
+        Audience audience =
+                new Audience() {
+                    @Override
+                    public void onWait(String words) {
+                        shown.add(words);
+                    }
+                };
+        try (Player player =
+                Player.open(lesson, TimingPreset.CLASSROOM, new EventHub(), config -> config)) {
+            player.play(audience);
+        }
+
+        assertThat(shown).containsExactly("the result of this step", "the shop");
+    }
+
     /// The interrupted start of the cluster is not reported to a user who has left.
     @Test
     void lessonThatIsLeftBeforeItsClusterIsReadyHasNoOutcome() {

@@ -261,9 +261,8 @@ public final class LessonWriter {
     }
 
     private static void write(FieldWriter json, Wait wait) {
-        String until = wait.until().toString();
-        json.put("for", wait.text().equals(until) ? "" : wait.text());
-        json.put("until", until);
+        json.put("for", wait.hasOwnText() ? wait.text() : "");
+        json.put("until", wait.until().toString());
         json.put("withinMs", wait.withinMs());
         json.put("optional", wait.isOptional());
         json.put("deliver", wait.delivers());
