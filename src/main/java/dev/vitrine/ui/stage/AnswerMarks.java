@@ -90,17 +90,19 @@ public final class AnswerMarks {
             all.addAll(boxes);
         }
         if (!all.isEmpty() && answers.own() == null) {
-            String words =
-                    answers.hasOthers()
-                            ? say("click here, or choose below")
-                            : say("click your answer");
-            Box place =
-                    room.beside(
-                            Box.union(all),
-                            drawing.pillWidth(words),
-                            answers.offered().getFirst().isOffset());
-            drawing.pill(place.centreX(), place.centreY(), words, Ink.ACCENT, false);
+            hint(answers, all);
         }
+    }
+
+    /// Beside one of the places, the hint would seem to recommend it.
+    private void hint(StageAnswers answers, List<Box> places) {
+        String words =
+                answers.hasOthers()
+                        ? say("click a dashed frame, or choose below")
+                        : say("click a dashed frame");
+        room.awayFrom(places, drawing.pillWidth(words))
+                .ifPresent(
+                        at -> drawing.pill(at.centreX(), at.centreY(), words, Ink.ACCENT, false));
     }
 
     /// Where words run across several cells, the ring surrounds the offset below the cell.

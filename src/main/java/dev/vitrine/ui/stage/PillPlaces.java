@@ -7,9 +7,10 @@ import dev.vitrine.ui.draw.Shape;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/// Finds places for pills on top of a finished drawing, at the top or the bottom of a box, where
-/// they hide the least.
+/// Finds places for pills on top of a finished drawing: at the top or the bottom of a box, where
+/// they hide the least, or in a free corner.
 final class PillPlaces {
     private static final double HEIGHT = DrawingBuilder.PILL_HEIGHT;
 
@@ -30,6 +31,9 @@ final class PillPlaces {
     private static final double DISTANCE_COST = 1.5;
 
     private static final double EDGE = 6;
+
+    /// From this distance on, a pill does not seem to belong to a box.
+    private static final double APART = 30;
 
     private final Box area;
     private final List<Box> taken = new ArrayList<>();
@@ -83,6 +87,21 @@ final class PillPlaces {
         }
         taken.add(best.inset(-STEP));
         return best;
+    }
+
+    /// A corner of the drawing that hides nothing and is near none of the boxes; empty if there is
+    /// no such corner.
+    Optional<Box> awayFrom(List<Box> boxes, double width) {
+        for (double y : new double[] {EDGE, area.bottom() - EDGE - HEIGHT}) {
+            for (double x : new double[] {EDGE, area.right() - EDGE - width}) {
+                Box place = new Box(x, y, width, HEIGHT);
+                if (taken.stream().noneMatch(place::overlaps)
+                        && boxes.stream().noneMatch(place.inset(-APART)::overlaps)) {
+                    return Optional.of(place);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private static double hidden(Box place, List<Box> others) {

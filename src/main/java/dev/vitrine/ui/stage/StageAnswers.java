@@ -1,7 +1,9 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Spot;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.model.ShownQuestion;
 
@@ -65,6 +67,24 @@ public record StageAnswers(
 
     private static @Nullable Spot spot(ShownQuestion asked, @Nullable Long answer) {
         return answer == null ? null : asked.spots().get(answer);
+    }
+
+    /// Whether the sign of a reference must wait for the student's answer. A sign of the
+    /// explanation must if it is at an offered place, or if the answer is true already and only has
+    /// to be found in an output.
+    boolean isGivenAwayBy(Reference reference) {
+        return reference.isResult()
+                && reference.sign() != null
+                && (waitsForOutput || offered.stream().anyMatch(spot -> names(reference, spot)));
+    }
+
+    private static boolean names(Reference reference, Spot spot) {
+        Range offsets = reference.offsets();
+        return reference.subjects().contains(spot.thing())
+                && (!spot.isOffset()
+                        || (offsets != null
+                                && offsets.from() <= spot.offset()
+                                && spot.offset() < offsets.to()));
     }
 
     /// Each place that the stage has to show.

@@ -46,13 +46,7 @@ public record StageOptions(
         inOrder.addAll(terms);
         terms = Collections.unmodifiableSet(inOrder);
         turn = List.copyOf(turn);
-        if (answers.waitsForOutput()) {
-            // The answer is true already, so the signs of the explanation would give it away.
-            references =
-                    references.stream()
-                            .filter(each -> !each.isResult() || each.sign() == null)
-                            .toList();
-        }
+        references = references.stream().filter(each -> !answers.isGivenAwayBy(each)).toList();
     }
 
     /// Without a question.

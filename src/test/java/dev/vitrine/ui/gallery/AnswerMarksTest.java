@@ -2,8 +2,12 @@ package dev.vitrine.ui.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Box;
@@ -24,6 +28,8 @@ import org.junit.jupiter.api.Test;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 final class AnswerMarksTest {
@@ -111,6 +117,46 @@ final class AnswerMarksTest {
 
         assertThat(clicked(drawing, BROKER, drawing.element("replica-orders-0@2").bounds()))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void hintStandsAtNoAnswer() {
+        script.producer("shop", "orders", Map.of());
+
+        for (ShownQuestion asked : List.of(OFFSET, BROKER)) {
+            Drawing drawing = draw(asked, null);
+            Box hint =
+                    drawing.labels().stream()
+                            .filter(each -> each.text().startsWith("click"))
+                            .findFirst()
+                            .orElseThrow(() -> new AssertionError("no hint: " + asked.text()))
+                            .box();
+
+            assertThat(asked.spots().values())
+                    .noneMatch(spot -> box(drawing, spot).inset(-30).overlaps(hint));
+        }
+    }
+
+    @Test
+    void signOfTheExplanationAtAnAnswerWaitsForTheStudent() {
+        List<Reference> explained = List.of(valueOfOffsetOne(true));
+        List<Reference> narrated = List.of(valueOfOffsetOne(false));
+
+        assertThat(signs(OFFSET, explained)).isEmpty();
+        assertThat(signs(OFFSET.answer(2).reveal(1, "1"), explained)).hasSize(1);
+        assertThat(signs(OFFSET, narrated)).hasSize(1);
+    }
+
+    private static Reference valueOfOffsetOne(boolean isResult) {
+        List<Target> things = List.of(new Target.OfThing(ORDERS));
+        return new Reference("", "it", "", isResult, "", Sign.VALUE, things, new Range(1, 2));
+    }
+
+    /// The references that the stage draws signs for.
+    private static List<Reference> signs(ShownQuestion asked, List<Reference> references) {
+        StageAnswers answers = StageAnswers.of(asked, null);
+        return new StageOptions(true, Set.of(), List.of(), List.of(), references, null, answers)
+                .references();
     }
 
     @Test
