@@ -142,10 +142,13 @@ public final class Projector implements Copyable {
             case Event.ConfigChanged e -> topics.configChanged(e);
             case Event.ReplicaOpened e -> topics.replicaOpened(e);
             case Event.ReplicaRoleTaken e -> {}
-            case Event.RecordsAppended e -> topics.appended(e);
+            case Event.RecordsAppended e ->
+                    topics.appended(
+                            e, () -> messages.takeWriter(e.node(), e.topic(), e.partition()));
             case Event.LogTransactionChanged e -> topics.transactionChanged(e);
             case Event.DuplicateBatchReceived e -> {
                 topics.duplicateReceived(e);
+                var _ = messages.takeWriter(e.node(), e.topic(), e.partition());
                 deliveries.duplicateReceived(e);
             }
             case Event.HighWatermarkMoved e -> topics.highWatermarkMoved(e);

@@ -7,6 +7,7 @@ import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.ReceivedRecord;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
@@ -53,6 +54,11 @@ record LiveData(LiveRun run) implements RunData {
     @Override
     public List<RecordFate> fates(Predicate<RecordFate> condition) {
         return run.workload().ledger().fates(condition);
+    }
+
+    @Override
+    public List<ReadRun> readsSince(String consumer, long count) {
+        return run.workload().ledger().readsSince(consumer, count);
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.LedgerPage;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.ReceivedRecord;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
@@ -51,6 +52,11 @@ public record RecordedMoment(RecordedRun run, long ms, Snapshot snapshot, Ledger
     @Override
     public List<RecordFate> fates(Predicate<RecordFate> condition) {
         return ledger.fates().values().stream().filter(condition).toList();
+    }
+
+    @Override
+    public List<ReadRun> readsSince(String consumer, long count) {
+        return ledger.readsSince(consumer, count);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.vitrine.live.LoggedRecords;
 import dev.vitrine.live.RequestResponse;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.Ledger;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.ReceivedRecord;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
@@ -42,6 +43,9 @@ public interface RunData {
 
     /// How far a group of this process has read a partition; null when nothing is known.
     @Nullable GroupPosition position(String group, TopicPartition partition);
+
+    /// What a consumer of this process read after its first `count` records, as far as it is known.
+    List<ReadRun> readsSince(String consumer, long count);
 
     /// The bytes of a request and its response, as far as they are stored.
     RequestResponse frames(int node, long connection, int correlationId);

@@ -32,6 +32,9 @@ public final class Ledger {
     /// Reads stored per consumer. Beyond this, the oldest are deleted.
     public static final int READS_MAX = 100_000;
 
+    /// Runs of consecutive reads stored per consumer. Beyond this, the oldest are deleted.
+    static final int READ_RUNS_MAX = 128;
+
     /// Records found in a log before they are acknowledged. Beyond this, more are ignored.
     public static final int SIGHTINGS_MAX = 10_000;
 
@@ -439,6 +442,14 @@ public final class Ledger {
     public List<Read> reads(String consumer) {
         synchronized (lock) {
             return state.reads(consumer);
+        }
+    }
+
+    /// What a consumer read after its first `count` records, in order; at most the last
+    /// [#READ_RUNS_MAX] runs.
+    public List<ReadRun> readsSince(String consumer, long count) {
+        synchronized (lock) {
+            return state.readsSince(consumer, count);
         }
     }
 

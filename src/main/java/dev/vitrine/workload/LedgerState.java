@@ -52,12 +52,27 @@ public final class LedgerState implements Copyable {
     private static final class Reads implements Copyable {
         transient ArrayDeque<Read> inOrder = new ArrayDeque<>();
         transient Map<RecordId, Integer> times = new HashMap<>();
+        final ArrayDeque<ReadRun> runs = new ArrayDeque<>();
         long records;
         long duplicates;
         long foreign;
         long passedOver;
         long late;
         long lateOfKey;
+
+        void count(TopicPartition place, long offset) {
+            ReadRun last = runs.peekLast();
+            if (last != null && last.to() == offset && last.id().equals(place)) {
+                runs.removeLast();
+                runs.add(new ReadRun(place, last.from(), offset + 1, last.before()));
+            } else {
+                runs.add(new ReadRun(place, offset, offset + 1, records));
+            }
+            if (runs.size() > Ledger.READ_RUNS_MAX) {
+                runs.removeFirst();
+            }
+            records++;
+        }
 
         private void writeObject(ObjectOutputStream out) throws IOException {
             out.defaultWriteObject();
@@ -176,10 +191,10 @@ public final class LedgerState implements Copyable {
 
     private void read(LedgerEntry.Read entry) {
         Reads mine = reads.computeIfAbsent(entry.consumer(), _ -> new Reads());
-        mine.records++;
         String whose =
                 entry.group().isEmpty() ? "consumer " + entry.consumer() : "group " + entry.group();
         TopicPartition place = new TopicPartition(entry.topic(), entry.partition());
+        mine.count(place, entry.offset());
         RecordId id = entry.id();
         RecordFate fate = id == null ? null : fates.get(id);
         boolean isLateOfKey =
@@ -286,6 +301,11 @@ public final class LedgerState implements Copyable {
         return mine == null ? List.of() : List.copyOf(mine.inOrder);
     }
 
+    List<ReadRun> readsSince(String consumer, long count) {
+        Reads mine = reads.get(consumer);
+        return mine == null ? List.of() : ReadRun.since(mine.runs, count);
+    }
+
     void forEachRead(Consumer<Read> reader) {
         reads.values().forEach(each -> each.inOrder.forEach(reader));
     }
@@ -328,11 +348,14 @@ public final class LedgerState implements Copyable {
     public LedgerPage page() {
         Map<Reader, GroupPosition> now = new LinkedHashMap<>();
         positions.forEach((reader, latest) -> now.put(reader, latest.position()));
+        Map<String, List<ReadRun>> runs = new TreeMap<>();
+        reads.forEach((consumer, its) -> runs.put(consumer, List.copyOf(its.runs)));
         return new LedgerPage(
                 run,
                 report(),
                 Collections.unmodifiableMap(new LinkedHashMap<>(fates)),
-                Collections.unmodifiableMap(now));
+                Collections.unmodifiableMap(now),
+                Collections.unmodifiableMap(runs));
     }
 
     private void writeObject(ObjectOutputStream out) throws IOException {

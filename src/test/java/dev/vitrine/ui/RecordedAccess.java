@@ -10,6 +10,7 @@ import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.LedgerPage;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 
@@ -35,6 +36,11 @@ record RecordedAccess(LessonMoment moment, LedgerPage ledger)
     @Override
     public @Nullable RecordFate fate(RecordId id) {
         return ledger.fates().get(id);
+    }
+
+    @Override
+    public List<ReadRun> readsSince(String consumer, long count) {
+        return ledger.readsSince(consumer, count);
     }
 
     @Override

@@ -680,4 +680,21 @@ final class LedgerTest {
     private Ledger.Audited audit(AuditedPartition found, long leaderLogEnd) {
         return ledger.audited("orders", 0, ledger.acknowledged("orders", 0), found, leaderLogEnd);
     }
+
+    @Test
+    void readsOfAConsumerAreKnownByTheirNumbers() {
+        Ledger reads = new Ledger();
+        for (long offset : List.of(4L, 5L, 6L, 4L)) {
+            reads.read("ann", "", null, "orders", 0, offset);
+        }
+        reads.read("ben", "", null, "orders", 1, 0);
+        reads.read("ann", "", null, "orders", 1, 5);
+
+        assertThat(reads.readsSince("ann", 1))
+                .containsExactly(
+                        new ReadRun(new TopicPartition("orders", 0), 5, 7, 1),
+                        new ReadRun(new TopicPartition("orders", 0), 4, 5, 3),
+                        new ReadRun(new TopicPartition("orders", 1), 5, 6, 4));
+        assertThat(reads.readsSince("ann", 5)).isEmpty();
+    }
 }

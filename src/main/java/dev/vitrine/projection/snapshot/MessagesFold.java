@@ -8,11 +8,13 @@ import dev.vitrine.projection.snapshot.Snapshot.Outcome;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /// Requests and their outcomes. A connection has one request in flight, because Kafka mutes it
 /// until the response. So a next request shows that the one before needed no response.
@@ -24,7 +26,7 @@ public final class MessagesFold implements Copyable {
 
     private final Lane ofClients = new Lane();
     private final Lane ofNodes = new Lane();
-    private final Map<ClientsFold.Wire, Cell> waiting = new LinkedHashMap<>();
+    private final SequencedMap<ClientsFold.Wire, Cell> waiting = new LinkedHashMap<>();
     private final Deque<Cell> freshBeats = new ArrayDeque<>();
     private final HeartbeatFold beats = new HeartbeatFold();
     private final RequestRateFold flow = new RequestRateFold();
@@ -70,6 +72,25 @@ public final class MessagesFold implements Copyable {
     public void answered(Event.ResponseSent event) {
         ClientsFold.Wire wire = new ClientsFold.Wire(event.node(), event.connection());
         end(wire, event.atMs(), event.bytes() == 0 ? Outcome.UNANSWERED : Outcome.ANSWERED, event);
+    }
+
+    /// A leader has handled the records of a Produce request for one partition. It does so when the
+    /// request arrives, so they are those of the newest request that still has some.
+    ///
+    /// @return the client of that request; empty for none
+    public String takeWriter(int node, String topic, int partition) {
+        TopicPartition id = new TopicPartition(topic, partition);
+        for (Cell cell : waiting.sequencedValues().reversed()) {
+            Message request = cell.message;
+            if (request.to() == node
+                    && RequestApi.of(request.api()) == RequestApi.PRODUCE
+                    && request.about().contains(id)
+                    && !cell.handled.contains(id)) {
+                cell.handled.add(id);
+                return request.from();
+            }
+        }
+        return "";
     }
 
     public void disconnected(int node, long connection, long atMs) {
@@ -169,6 +190,9 @@ public final class MessagesFold implements Copyable {
     private static final class Cell implements Copyable {
         final Lane lane;
         Message message;
+
+        /// The partitions of a Produce request whose records the leader has handled.
+        final List<TopicPartition> handled = new ArrayList<>();
 
         Cell(Lane lane, Message message) {
             this.lane = lane;

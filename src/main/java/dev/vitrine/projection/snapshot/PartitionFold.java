@@ -197,6 +197,11 @@ final class PartitionFold implements Copyable {
         recordsPerSecond = rate.perSecond(atMs);
     }
 
+    /// @param client see [PartitionPast#afterAppend]
+    void written(String client, Event.RecordsAppended event) {
+        past = past.afterAppend(client, new Range(event.baseOffset(), event.lastOffset() + 1));
+    }
+
     void duplicateReceived() {
         suppressedBatches++;
     }

@@ -4,6 +4,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Range;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -17,25 +18,57 @@ import java.util.TreeSet;
 /// @param caughtUp by node: what a follower copied when it was last out of sync
 /// @param wiped the nodes whose disk was ever wiped
 /// @param formerLeader null unless the last election replaced a leader that was stopping or down
+/// @param writes the newest ones, oldest first, at most [SnapshotLimits#WRITES_MAX]
 public record PartitionPast(
         boolean hasUncleanLeader,
         Map<Integer, Range> caughtUp,
         Set<Integer> wiped,
-        @Nullable FormerLeader formerLeader) {
-    public static final PartitionPast NONE = new PartitionPast(false, Map.of(), Set.of(), null);
+        @Nullable FormerLeader formerLeader,
+        List<Write> writes) {
+    public static final PartitionPast NONE =
+            new PartitionPast(false, Map.of(), Set.of(), null, List.of());
 
     /// @param hasHandedOver whether it still ran when the next leader was elected
     public record FormerLeader(int node, boolean hasHandedOver) {}
 
+    /// Consecutive records that a leader appended for one client.
+    public record Write(String client, Range records) {}
+
+    /// @param client empty for a marker, and if the request is not known
+    PartitionPast afterAppend(String client, Range records) {
+        if (client.isEmpty() && writes.isEmpty()) {
+            return this;
+        }
+        List<Write> all = new ArrayList<>(writes);
+        // After a truncation, other records get the same offsets.
+        all.removeIf(each -> each.records().from() >= records.from());
+        long from = records.from();
+        if (!all.isEmpty() && all.getLast().records().to() >= from) {
+            Write last = all.removeLast();
+            if (last.client().equals(client)) {
+                from = last.records().from();
+            } else {
+                all.add(new Write(last.client(), new Range(last.records().from(), from)));
+            }
+        }
+        if (!client.isEmpty()) {
+            all.add(new Write(client, new Range(from, records.to())));
+        }
+        if (all.size() > SnapshotLimits.WRITES_MAX) {
+            all.removeFirst();
+        }
+        return new PartitionPast(hasUncleanLeader, caughtUp, wiped, formerLeader, List.copyOf(all));
+    }
+
     PartitionPast afterElection(boolean isUnclean, @Nullable FormerLeader former) {
-        return new PartitionPast(isUnclean, caughtUp, wiped, former);
+        return new PartitionPast(isUnclean, caughtUp, wiped, former, writes);
     }
 
     PartitionPast afterLeavingIsr(List<Integer> nodes) {
         Map<Integer, Range> rest = new TreeMap<>(caughtUp);
         nodes.forEach(rest::remove);
         return new PartitionPast(
-                hasUncleanLeader, Collections.unmodifiableMap(rest), wiped, formerLeader);
+                hasUncleanLeader, Collections.unmodifiableMap(rest), wiped, formerLeader, writes);
     }
 
     PartitionPast afterCopying(int node, Range records) {
@@ -46,14 +79,18 @@ public record PartitionPast(
                 (before, now) ->
                         before.to() == now.from() ? new Range(before.from(), now.to()) : now);
         return new PartitionPast(
-                hasUncleanLeader, Collections.unmodifiableMap(all), wiped, formerLeader);
+                hasUncleanLeader, Collections.unmodifiableMap(all), wiped, formerLeader, writes);
     }
 
     PartitionPast afterWipe(int node) {
         Set<Integer> all = new TreeSet<>(wiped);
         all.add(node);
         return new PartitionPast(
-                        hasUncleanLeader, caughtUp, Collections.unmodifiableSet(all), formerLeader)
+                        hasUncleanLeader,
+                        caughtUp,
+                        Collections.unmodifiableSet(all),
+                        formerLeader,
+                        writes)
                 .afterLeavingIsr(List.of(node));
     }
 }

@@ -27,6 +27,9 @@ public final class SnapshotLimits {
     /// Activity lines kept; the oldest are dropped.
     public static final int ACTIVITY_MAX = 500;
 
+    /// Writes kept of one partition; the oldest are dropped.
+    public static final int WRITES_MAX = 16;
+
     /// Truncations kept of one log; the oldest are dropped.
     public static final int GHOSTS_MAX = 8;
 

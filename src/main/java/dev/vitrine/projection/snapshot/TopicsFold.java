@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Topics, partitions and their logs.
 ///
@@ -192,7 +193,8 @@ public final class TopicsFold implements Copyable {
         change(event.topic(), event.partition(), event.node(), replica -> replica.opened(event));
     }
 
-    public void appended(Event.RecordsAppended event) {
+    /// @param writer gives the client whose records a leader has appended; empty for none
+    public void appended(Event.RecordsAppended event, Supplier<String> writer) {
         change(event.topic(), event.partition(), event.node(), replica -> replica.appended(event));
         Topic topic = topics.get(event.topic());
         if (topic != null && topic.partition(event.partition()).leader() == event.node()) {
@@ -202,6 +204,7 @@ public final class TopicsFold implements Copyable {
             if (!topic.isInternal()) {
                 recordsAppended += count;
                 appendRate.add(event.atMs(), count);
+                partition.written(writer.get(), event);
             }
             partition.appended(event.atMs(), count, event.batches(), event.bytes());
         } else if (topic != null) {

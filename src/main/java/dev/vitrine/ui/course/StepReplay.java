@@ -144,12 +144,16 @@ public final class StepReplay {
 
     private void takeUpTo(long atMs) {
         for (; taken < moments.size() && timeOf(taken) <= atMs; taken++) {
-            flow.at(moments.get(taken).snapshot(), beganMs + timeOf(taken));
+            take(flow, moments.get(taken));
             RecordFlow second = flow.right();
             if (second != null) {
-                second.at(onRight.get(taken).snapshot(), beganMs + timeOf(taken));
+                take(second, onRight.get(taken));
             }
         }
+    }
+
+    private void take(RecordFlow into, RecordedMoment moment) {
+        into.at(moment.snapshot(), moment::readsSince, beganMs + timeOf(taken));
     }
 
     private long timeOf(int moment) {

@@ -8,11 +8,13 @@ import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.RunData;
 import dev.vitrine.ui.view.logs.LogPort;
 import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -55,6 +57,11 @@ public record ShownLogs(
     @Override
     public @Nullable RecordFate fate(RecordId id) {
         return shown.get().map(data -> data.fate(id)).orElse(null);
+    }
+
+    @Override
+    public List<ReadRun> readsSince(String consumer, long count) {
+        return shown.get().map(data -> data.readsSince(consumer, count)).orElse(List.of());
     }
 
     @Override

@@ -26,6 +26,7 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.GroupPosition;
 import dev.vitrine.workload.GroupPosition.Read;
+import dev.vitrine.workload.ReadRun;
 
 import org.jspecify.annotations.Nullable;
 
@@ -150,10 +151,9 @@ final class ReaderMarks {
         Consumed totals = consumer.consumed();
         long arrived =
                 Math.max(consumer.run().recordsBefore(), totals == null ? 0 : totals.consumed());
-        return position.reads().stream()
-                .filter(read -> read.consumer().equals(consumer.name()))
-                .skip(arrived)
-                .mapToLong(Read::offset)
+        return contents.readsSince(consumer.name(), arrived).stream()
+                .filter(run -> run.id().equals(id))
+                .mapToLong(ReadRun::from)
                 .reduce(first, Math::min);
     }
 

@@ -6,10 +6,13 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.log.LogRecords;
 import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// What the stage knows of the records and their readers. All methods return at once.
 public interface RecordContents extends LogRecords {
@@ -24,6 +27,9 @@ public interface RecordContents extends LogRecords {
 
     /// How far a group of this process has read a partition; null when nothing is known.
     @Nullable GroupPosition position(String group, TopicPartition partition);
+
+    /// What a consumer of this process read after its first `count` records, as far as it is known.
+    List<ReadRun> readsSince(String consumer, long count);
 
     /// Repeats requests that had to wait.
     ///
@@ -62,6 +68,11 @@ public interface RecordContents extends LogRecords {
         @Override
         default void want(
                 PartitionView partition, ReplicaView log, boolean up, long from, long to) {}
+
+        @Override
+        default List<ReadRun> readsSince(String consumer, long count) {
+            return List.of();
+        }
 
         @Override
         default boolean ask() {

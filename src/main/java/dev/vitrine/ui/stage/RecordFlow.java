@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.PartitionPast.Write;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.ShareSpan;
 import dev.vitrine.projection.snapshot.SharedPartition;
@@ -15,6 +16,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.ShownConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,9 @@ import java.util.function.Predicate;
 /// producer ──► leader: a cell ──► followers: cells, high watermark ──► consumer, and answer
 /// ```
 ///
-/// Only the times are stretched. The order, the ways and the records are those of the cluster.
+/// Only the times are stretched. The order, the ways and the records are those of the cluster: the
+/// snapshot says who wrote a record, and the ledger says what a consumer read. Where they do not
+/// know it, nothing travels.
 public final class RecordFlow {
     /// How long a record is on its way on the screen.
     public static final long TRAVEL_MS = 450;
@@ -96,9 +100,20 @@ public final class RecordFlow {
                     && source == other.source;
         }
 
+        /// Whether the records of another way come right after these.
+        private boolean isContinuedBy(Way other) {
+            return to == other.from;
+        }
+
         private Way upTo(long end) {
             return new Way(kind, id, from, end, client, node, source, departsMs, arrivesMs);
         }
+    }
+
+    /// What the consumers have read, at the moment of a snapshot or later.
+    public interface Reads {
+        /// As [RecordContents#readsSince].
+        List<ReadRun> since(String consumer, long count);
     }
 
     private record Replica(TopicPartition id, int node) {}
@@ -210,7 +225,7 @@ public final class RecordFlow {
     ///
     /// @param frameMs the pulse's time
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
-    public Snapshot at(Snapshot now, long frameMs) {
+    public Snapshot at(Snapshot now, Reads reads, long frameMs) {
         NodeView node = now.node(killed);
         if (node != null && !node.isUp()) {
             killed = -1;
@@ -219,7 +234,7 @@ public final class RecordFlow {
         }
         boolean isFirst = seen == null;
         if (now != seen) {
-            take(now, isFirst ? Long.MIN_VALUE : frameMs);
+            take(now, reads, isFirst ? Long.MIN_VALUE : frameMs);
             seen = now;
         } else if (frameMs == shownAtMs || settledAtMs() < shownAtMs) {
             return shown;
@@ -233,16 +248,16 @@ public final class RecordFlow {
     // ---- when things are shown -----------------------------------------------------------------
 
     /// @param atMs the pulse's time; [Long#MIN_VALUE] to show everything at once
-    private void take(Snapshot now, long atMs) {
+    private void take(Snapshot now, Reads reads, long atMs) {
         for (PartitionView partition : now.partitions()) {
-            takeLogs(now, partition, atMs);
+            takeLogs(partition, atMs);
         }
         for (ClientView client : now.clients()) {
             if (client.produced() != null) {
                 takeAnswers(now, client, client.produced(), atMs);
             }
             if (client.consumed() != null && !new ShownConsumer(client.settings()).isShared()) {
-                takeReads(now, client, client.consumed(), atMs);
+                takeReads(now, client, client.consumed(), reads, atMs);
             }
         }
         for (GroupView group : now.groups()) {
@@ -263,18 +278,18 @@ public final class RecordFlow {
         }
     }
 
-    private void takeLogs(Snapshot now, PartitionView partition, long atMs) {
+    private void takeLogs(PartitionView partition, long atMs) {
         TopicPartition id = partition.id();
         ReplicaView ofLeader = partition.log(partition.leader());
         long copiedAtMs = atMs;
         if (ofLeader != null) {
-            copiedAtMs = takeEnd(now, id, ofLeader, null, atMs);
+            copiedAtMs = takeEnd(partition, ofLeader, null, atMs);
         }
         for (ReplicaView log : partition.logs()) {
             if (log.node() == partition.leader()) {
                 continue;
             }
-            long arrivesMs = takeEnd(now, id, log, ofLeader, atMs);
+            long arrivesMs = takeEnd(partition, log, ofLeader, atMs);
             if (partition.isr().contains(log.node())) {
                 copiedAtMs = Math.max(copiedAtMs, arrivesMs);
             }
@@ -291,11 +306,8 @@ public final class RecordFlow {
     /// @param leader the log from which new records are copied; null for the leader's own
     /// @return when the end of the log is shown
     private long takeEnd(
-            Snapshot now,
-            TopicPartition id,
-            ReplicaView log,
-            @Nullable ReplicaView leader,
-            long atMs) {
+            PartitionView partition, ReplicaView log, @Nullable ReplicaView leader, long atMs) {
+        TopicPartition id = partition.id();
         Track end = track(ends, id, log);
         long before = end.last();
         if (log.logEndOffset() <= before || atMs == Long.MIN_VALUE) {
@@ -309,37 +321,33 @@ public final class RecordFlow {
                 followed = id;
                 followedOffset = from;
             }
-            String producer = clientOf(now, id, RequestApi.PRODUCE, _ -> true);
-            return producer.isEmpty()
-                    ? end.set(log.logEndOffset(), atMs)
-                    : go(Kind.SEND, id, from, end, log, producer, -1, atMs);
+            for (Write write : partition.past().writes()) {
+                long first = Math.max(from, write.records().from());
+                long to = Math.min(log.logEndOffset(), write.records().to());
+                if (first < to) {
+                    end.set(to, go(Kind.SEND, id, first, to, write.client(), log.node(), -1, atMs));
+                }
+            }
+            return end.set(log.logEndOffset(), atMs);
         }
         long storedAtMs = track(ends, id, leader).whenReached(log.logEndOffset(), atMs);
-        return go(Kind.COPY, id, from, end, log, "", leader.node(), Math.max(atMs, storedAtMs));
+        long to = log.logEndOffset();
+        long leavesMs = Math.max(atMs, storedAtMs);
+        return end.set(to, go(Kind.COPY, id, from, to, "", log.node(), leader.node(), leavesMs));
     }
 
+    /// @return when the records arrive
     private long go(
             Kind kind,
             TopicPartition id,
             long from,
-            Track end,
-            ReplicaView log,
+            long to,
             String client,
+            int node,
             int source,
             long departsMs) {
-        long to = log.logEndOffset();
-        Way way =
-                new Way(
-                        kind,
-                        id,
-                        from,
-                        to,
-                        client,
-                        log.node(),
-                        source,
-                        departsMs,
-                        departsMs + travelMs(id, from, to));
-        return end.set(to, add(way));
+        long arrivesMs = departsMs + travelMs(id, from, to);
+        return add(new Way(kind, id, from, to, client, node, source, departsMs, arrivesMs));
     }
 
     private long travelMs(TopicPartition id, long from, long to) {
@@ -354,7 +362,7 @@ public final class RecordFlow {
         for (int i = ways.size() - 1; i >= 0; i--) {
             Way other = ways.get(i);
             if (other.isSameWay(way)) {
-                if (way.departsMs() - other.departsMs() < TOGETHER_MS) {
+                if (way.departsMs() - other.departsMs() < TOGETHER_MS && other.isContinuedBy(way)) {
                     ways.set(i, other.upTo(way.to()));
                     return other.arrivesMs();
                 }
@@ -368,19 +376,19 @@ public final class RecordFlow {
         return way.arrivesMs();
     }
 
-    /// The client that sent the newest request of an API about a partition; empty for none.
-    private static String clientOf(
-            Snapshot now, TopicPartition id, RequestApi api, Predicate<Message> wanted) {
-        List<Message> messages = now.messages();
-        for (int i = messages.size() - 1; i >= 0; i--) {
-            Message message = messages.get(i);
-            if (RequestApi.of(message.api()) == api
-                    && message.about().contains(id)
+    /// The newest request of a client that was answered without an error; null for none.
+    private static @Nullable Message newestAnswered(
+            Snapshot now, ClientView client, RequestApi api, Predicate<Message> wanted) {
+        for (Message message : now.messages().reversed()) {
+            if (message.from().equals(client.name())
+                    && RequestApi.of(message.api()) == api
+                    && message.outcome() == Snapshot.Outcome.ANSWERED
+                    && !message.isError()
                     && wanted.test(message)) {
-                return message.from();
+                return message;
             }
         }
-        return "";
+        return null;
     }
 
     private void takeAnswers(Snapshot now, ClientView client, Produced produced, long atMs) {
@@ -390,41 +398,27 @@ public final class RecordFlow {
             return;
         }
         long storedAtMs = atMs;
-        PartitionView newest = null;
         boolean waitsForAll = "all".equals(client.settings().get("acks"));
         for (PartitionView partition : partitionsOf(now, client.topic())) {
             ReplicaView log = partition.log(partition.leader());
-            if (log == null) {
-                continue;
+            if (log != null) {
+                Track stored = track(waitsForAll ? highWatermarks : ends, partition.id(), log);
+                storedAtMs = Math.max(storedAtMs, stored.lastAtMs());
             }
-            long atLeaderMs = track(ends, partition.id(), log).lastAtMs();
-            long itsMs =
-                    waitsForAll
-                            ? track(highWatermarks, partition.id(), log).lastAtMs()
-                            : atLeaderMs;
-            if (newest == null || itsMs > storedAtMs) {
-                newest = partition;
-            }
-            storedAtMs = Math.max(storedAtMs, itsMs);
         }
-        if (newest == null || client.asksForNoAnswer()) {
+        Message answer =
+                newestAnswered(now, client, RequestApi.PRODUCE, each -> !each.about().isEmpty());
+        if (answer == null || client.asksForNoAnswer()) {
             track.set(produced.acknowledged(), storedAtMs);
             return;
         }
-        long travelMs = travelMs(newest.id(), -1, -1);
-        Way way =
-                new Way(
-                        Kind.ANSWER,
-                        newest.id(),
-                        -1,
-                        -1,
-                        client.name(),
-                        newest.leader(),
-                        -1,
-                        storedAtMs,
-                        storedAtMs + travelMs);
-        track.set(produced.acknowledged(), add(way));
-        if (newest.id().equals(followed)) {
+        TopicPartition slow = followed;
+        TopicPartition id =
+                slow != null && answer.about().contains(slow) ? slow : answer.about().getFirst();
+        track.set(
+                produced.acknowledged(),
+                go(Kind.ANSWER, id, -1, -1, client.name(), answer.to(), -1, storedAtMs));
+        if (id.equals(slow)) {
             followed = null;
         }
     }
@@ -449,60 +443,63 @@ public final class RecordFlow {
                 ShareSpan was = before == null ? null : before.shares().of(id).at(span.from());
                 if (log != null && (was == null || was.deliveries() < span.deliveries())) {
                     long leavesMs = Math.max(atMs, track(highWatermarks, id, log).lastAtMs());
-                    long arrivesMs = leavesMs + travelMs(id, span.from(), span.to());
                     track.set(
                             track.last() + 1,
-                            add(
-                                    new Way(
-                                            Kind.READ,
-                                            id,
-                                            span.from(),
-                                            span.to(),
-                                            span.client(),
-                                            log.node(),
-                                            -1,
-                                            leavesMs,
-                                            arrivesMs)));
+                            go(
+                                    Kind.READ,
+                                    id,
+                                    span.from(),
+                                    span.to(),
+                                    span.client(),
+                                    log.node(),
+                                    -1,
+                                    leavesMs));
                 }
             }
         }
     }
 
-    private void takeReads(Snapshot now, ClientView client, Consumed totals, long atMs) {
+    private void takeReads(
+            Snapshot now, ClientView client, Consumed totals, Reads reads, long atMs) {
         Track track = consumed.computeIfAbsent(client.name(), _ -> new Track());
         if (totals.consumed() <= track.last() || atMs == Long.MIN_VALUE) {
             track.set(totals.consumed(), atMs);
             return;
         }
-        Message fetch = null;
-        for (Message message : now.messages()) {
-            if (message.from().equals(client.name()) && message.recordBytes() > 0) {
-                fetch = message;
+        long known = Math.max(track.last(), client.run().recordsBefore());
+        for (ReadRun run : reads.since(client.name(), known)) {
+            if (run.before() < totals.consumed()) {
+                ReadRun reported = run.upTo(totals.consumed());
+                track.set(reported.after(), takeRead(now, client, reported, atMs));
             }
         }
-        if (fetch == null || fetch.about().isEmpty()) {
-            track.set(totals.consumed(), atMs);
-            return;
-        }
-        TopicPartition id = fetch.about().getFirst();
+        track.set(totals.consumed(), atMs);
+    }
+
+    /// @return when the records arrive
+    private long takeRead(Snapshot now, ClientView client, ReadRun run, long atMs) {
+        TopicPartition id = run.id();
         PartitionView partition = now.partition(id.topic(), id.partition());
-        ReplicaView log = partition == null ? null : partition.log(fetch.to());
-        long readableMs =
-                log == null ? atMs : Math.max(atMs, track(highWatermarks, id, log).lastAtMs());
-        long read = totals.consumed() - track.last();
-        long to = log == null ? 0 : log.highWatermark();
-        Way way =
-                new Way(
-                        Kind.READ,
-                        id,
-                        Math.max(0, to - read),
-                        to,
-                        client.name(),
-                        fetch.to(),
-                        -1,
-                        readableMs,
-                        readableMs + travelMs(id, to - read, to));
-        track.set(totals.consumed(), add(way));
+        if (partition == null) {
+            return atMs;
+        }
+        // A request in a fetch session need not name its partitions.
+        Message fetch =
+                newestAnswered(
+                        now,
+                        client,
+                        RequestApi.FETCH,
+                        each -> each.recordBytes() > 0 && each.about().contains(id));
+        ReplicaView log =
+                partition.log(
+                        fetch == null
+                                ? client.readReplicas().getOrDefault(id, partition.leader())
+                                : fetch.to());
+        if (log == null) {
+            return atMs;
+        }
+        long leavesMs = Math.max(atMs, track(highWatermarks, id, log).lastAtMs());
+        return go(Kind.READ, id, run.from(), run.to(), client.name(), log.node(), -1, leavesMs);
     }
 
     // ---- what is shown -------------------------------------------------------------------------

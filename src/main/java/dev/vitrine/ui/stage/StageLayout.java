@@ -233,7 +233,7 @@ public final class StageLayout implements DrawingSource {
         if (!options.isLesson() || input.isStill()) {
             return drawNow(input, measure);
         }
-        Snapshot delayed = flow.at(input.snapshot(), frameMs);
+        Snapshot delayed = flow.at(input.snapshot(), contents::readsSince, frameMs);
         if (StreamsPicture.wanted(options, input.snapshot()).isPresent()) {
             // No records travel there, so logs and counts change together.
             return drawNow(input, measure);

@@ -6,6 +6,9 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.LedgerEntry;
+import dev.vitrine.workload.LedgerState;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 
@@ -152,5 +155,22 @@ public final class CannedRecords implements RecordContents.Fixed {
     public @Nullable GroupPosition position(String group, TopicPartition partition) {
         List<GroupPosition.Read> own = reads.get(group);
         return own == null ? null : new GroupPosition(own, 0);
+    }
+
+    @Override
+    public List<ReadRun> readsSince(String consumer, long count) {
+        TopicPartition id = new TopicPartition("orders", 0);
+        List<GroupPosition.Read> own =
+                reads.values().stream()
+                        .flatMap(List::stream)
+                        .filter(read -> read.consumer().equals(consumer))
+                        .toList();
+        LedgerState ledger = new LedgerState();
+        for (GroupPosition.Read read : own) {
+            ledger.apply(
+                    new LedgerEntry.Read(
+                            consumer, "", null, id.topic(), id.partition(), read.offset()));
+        }
+        return ledger.page().readsSince(consumer, count);
     }
 }

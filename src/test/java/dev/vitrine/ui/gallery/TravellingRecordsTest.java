@@ -18,6 +18,7 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.RecordFlow;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
@@ -105,6 +106,55 @@ final class TravellingRecordsTest {
     }
 
     @Test
+    void eachRecordTravelsFromItsOwnProducerAndAMarkerFromNone() {
+        script.nodes(1);
+        script.topic("orders", List.of(List.of(1)));
+        for (String name : List.of("shop", "app")) {
+            script.producer(name, "orders", Map.of("acks", "all"));
+            script.connect(name, 1, "java");
+        }
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        draw(script.snapshot(), 0);
+        script.ask("shop", 1, "Produce", "orders-0");
+        script.grow("orders", 0, 2);
+        script.ask("app", 1, "Produce", "orders-0");
+        script.grow("orders", 0, 1);
+        script.grow("orders", 0, 1);
+
+        draw(script.snapshot(), 100);
+
+        assertThat(stage.flow().ways())
+                .extracting(way -> way.client() + " " + way.from() + " to " + way.to())
+                .containsExactly("shop 0 to 2", "app 2 to 3");
+    }
+
+    @Test
+    void answerComesFromTheBrokerThatGaveIt() {
+        script.nodes(2);
+        script.topic("orders", List.of(List.of(1), List.of(2)));
+        for (String name : List.of("shop", "app")) {
+            script.producer(name, "orders", Map.of("acks", "all"));
+            script.connect(name, 1, "java");
+            script.connect(name, 2, "java");
+        }
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        draw(script.snapshot(), 0);
+        script.ask("app", 1, "Produce", "orders-0");
+        script.grow("orders", 0, 1);
+        script.ask("shop", 2, "Produce", "orders-1");
+        script.grow("orders", 1, 1);
+        script.answer("shop", 2, "Produce", "NONE");
+        script.produced("shop", 1, 1, 0, 0);
+
+        draw(script.snapshot(), 100);
+
+        assertThat(stage.flow().ways())
+                .filteredOn(way -> way.kind() == RecordFlow.Kind.ANSWER)
+                .extracting(RecordFlow.Way::node)
+                .containsExactly(2);
+    }
+
+    @Test
     void tickAppearsWhenItsRecordHasArrived() {
         kitchenHasFetchedThreeOrders();
         assertThat(ticks(draw(script.snapshot(), 0))).as("before the report").isZero();
@@ -138,7 +188,7 @@ final class TravellingRecordsTest {
         script.end(1, Event.Ending.KILLED);
         Snapshot killed = script.snapshot();
 
-        assertThat(stage.flow().at(killed, 200)).isSameAs(killed);
+        assertThat(stage.flow().at(killed, RecordContents.NONE::readsSince, 200)).isSameAs(killed);
         assertThat(stage.flow().ways()).isEmpty();
     }
 

@@ -9,6 +9,8 @@ import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
+import dev.vitrine.run.RecordedMoment;
+import dev.vitrine.run.RecordedRun;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
@@ -17,9 +19,12 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.DrawnElement.Role;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.stage.RecordFlow.Kind;
 import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.workload.GroupPosition;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,6 +36,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -64,6 +70,9 @@ final class RecordFlowOfRunTest {
     /// The consumer of each dot on its way to one, by the dot's id.
     private Map<String, String> toReaders = Map.of();
 
+    /// As `consumer partition offset`.
+    private final Set<String> onTheWayToReaders = new TreeSet<>();
+
     private final Map<String, Integer> counts = new HashMap<>();
     private final List<String> faults = new ArrayList<>();
     private final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
@@ -74,18 +83,55 @@ final class RecordFlowOfRunTest {
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
         stage.flow().setSlowdown(SLOWDOWN);
         stage.flow().followNextRecord();
-        List<Event> events = new ArrayList<>();
-        try (Recording run = RecordingFile.open(RUNS.resolve(lesson + RecordingFile.SUFFIX))) {
-            run.events(0, run.size(), events::add);
+        try (Recording run = open(lesson)) {
+            RecordedMoment end = new RecordedRun(run).latest();
+            stage.setContents(StillRecords.of(() -> end));
+            play(run);
         }
-        Fx.on(() -> {
-            play(events);
-            return true;
-        });
         assertThat(faults).isEmpty();
         assertThat(shown).hasSizeGreaterThan(10);
         assertThat(kinds).contains(Kind.SEND, Kind.READ, Kind.ANSWER);
         assertThat(kinds.contains(Kind.COPY)).isEqualTo(brokers > 1);
+    }
+
+    @Test
+    void recordsThatTravelToALaggingConsumerAreThoseThatItReads() {
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        Set<String> read = new TreeSet<>();
+        try (Recording run = open("four-cooks")) {
+            RecordedMoment end = new RecordedRun(run).latest();
+            stage.setContents(StillRecords.of(() -> end));
+            play(run);
+            for (PartitionView partition : end.snapshot().partitions()) {
+                GroupPosition position = end.position("kitchen", partition.id());
+                if (position != null) {
+                    position.reads()
+                            .forEach(each ->
+                                    read.add(
+                                            each.consumer()
+                                                    + " "
+                                                    + partition.id()
+                                                    + " "
+                                                    + each.offset()));
+                }
+            }
+        }
+
+        assertThat(read).hasSizeGreaterThanOrEqualTo(3);
+        assertThat(onTheWayToReaders).isEqualTo(read);
+    }
+
+    private static Recording open(String lesson) {
+        return RecordingFile.open(RUNS.resolve(lesson + RecordingFile.SUFFIX));
+    }
+
+    private void play(Recording run) {
+        List<Event> events = new ArrayList<>();
+        run.events(0, run.size(), events::add);
+        Fx.on(() -> {
+            play(events);
+            return true;
+        });
     }
 
     private void play(List<Event> events) {
@@ -125,6 +171,11 @@ final class RecordFlowOfRunTest {
     }
 
     private void look(long frameMs, Snapshot now, Drawing drawing) {
+        for (RecordFlow.Way way : stage.flow().ways()) {
+            for (long offset = way.from(); way.kind() == Kind.READ && offset < way.to(); offset++) {
+                onTheWayToReaders.add(way.client() + " " + way.id() + " " + offset);
+            }
+        }
         Set<String> moving = new HashSet<>();
         Map<String, String> cells = new HashMap<>();
         Map<String, String> readers = new HashMap<>();

@@ -2,6 +2,7 @@ package dev.vitrine.ui.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.projection.snapshot.PartitionPast;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
@@ -13,7 +14,9 @@ import dev.vitrine.ui.stage.RecordFlow.Way;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /// A result is shown when the records that cause it have arrived, in the order of the causes.
 final class RecordFlowTest {
@@ -30,7 +33,7 @@ final class RecordFlowTest {
         int follower =
                 partition.isr().stream().filter(id -> id != leader).findFirst().orElseThrow();
         long end = log(before, leader).logEndOffset();
-        flow.at(before, 0);
+        at(before, 0);
         Snapshot after = withOneMore(before, end + 1);
 
         long storedAtMs = -1;
@@ -39,7 +42,7 @@ final class RecordFlowTest {
         boolean wasSent = false;
         boolean wasCopied = false;
         for (long ms = FRAME_MS; ms < 5_000; ms += FRAME_MS) {
-            Snapshot shown = flow.at(after, ms);
+            Snapshot shown = at(after, ms);
             List<Kind> kinds = flow.ways().stream().map(Way::kind).toList();
             wasSent |= kinds.contains(Kind.SEND);
             wasCopied |= kinds.contains(Kind.COPY);
@@ -58,7 +61,7 @@ final class RecordFlowTest {
         assertThat(storedAtMs).isBetween(RecordFlow.TRAVEL_MS, RecordFlow.TRAVEL_MS + 3 * FRAME_MS);
         assertThat(copiedAtMs).isGreaterThanOrEqualTo(storedAtMs + RecordFlow.TRAVEL_MS - FRAME_MS);
         assertThat(committedAtMs).isGreaterThanOrEqualTo(copiedAtMs);
-        assertThat(flow.at(after, 10_000)).isSameAs(after);
+        assertThat(at(after, 10_000)).isSameAs(after);
     }
 
     @Test
@@ -66,14 +69,14 @@ final class RecordFlowTest {
         Snapshot before = Exhibits.named("stage-healthy").snapshot();
         int leader = partition(before).leader();
         long end = log(before, leader).logEndOffset();
-        flow.at(before, 0);
+        at(before, 0);
         flow.followNextRecord();
         flow.setSlowdown(2);
         Snapshot after = withOneMore(before, end + 1);
-        flow.at(after, FRAME_MS);
+        at(after, FRAME_MS);
         long arrivesMs = FRAME_MS + 2 * RecordFlow.SLOW_TRAVEL_MS;
-        assertThat(log(flow.at(after, arrivesMs - 1), leader).logEndOffset()).isEqualTo(end);
-        assertThat(log(flow.at(after, arrivesMs), leader).logEndOffset()).isEqualTo(end + 1);
+        assertThat(log(at(after, arrivesMs - 1), leader).logEndOffset()).isEqualTo(end);
+        assertThat(log(at(after, arrivesMs), leader).logEndOffset()).isEqualTo(end + 1);
     }
 
     @Test
@@ -81,9 +84,13 @@ final class RecordFlowTest {
         Snapshot before = Exhibits.named("stage-healthy").snapshot();
         int leader = partition(before).leader();
         long end = log(before, leader).logEndOffset();
-        flow.at(before, 0);
+        at(before, 0);
         Snapshot after = withOneMore(before, end - 1);
-        assertThat(log(flow.at(after, FRAME_MS), leader).logEndOffset()).isEqualTo(end - 1);
+        assertThat(log(at(after, FRAME_MS), leader).logEndOffset()).isEqualTo(end - 1);
+    }
+
+    private Snapshot at(Snapshot now, long frameMs) {
+        return flow.at(now, RecordContents.NONE::readsSince, frameMs);
     }
 
     private static PartitionView partition(Snapshot in) {
@@ -98,22 +105,23 @@ final class RecordFlowTest {
     private static Snapshot withOneMore(Snapshot before, long end) {
         PartitionView partition = partition(before);
         PartitionView longer =
-                partition.withLogs(
-                        partition.logs().stream()
-                                .map(log ->
-                                        new ReplicaView(
-                                                log.id(),
-                                                log.node(),
-                                                log.logStartOffset(),
-                                                end,
-                                                end,
-                                                log.epochs(),
-                                                log.ghosts(),
-                                                log.lost(),
-                                                log.compactedTo(),
-                                                log.transactions(),
-                                                log.segments()))
-                                .toList());
+                writtenUpTo(partition, end)
+                        .withLogs(
+                                partition.logs().stream()
+                                        .map(log ->
+                                                new ReplicaView(
+                                                        log.id(),
+                                                        log.node(),
+                                                        log.logStartOffset(),
+                                                        end,
+                                                        end,
+                                                        log.epochs(),
+                                                        log.ghosts(),
+                                                        log.lost(),
+                                                        log.compactedTo(),
+                                                        log.transactions(),
+                                                        log.segments()))
+                                        .toList());
         List<TopicView> topics =
                 before.topics().stream()
                         .map(topic ->
@@ -126,5 +134,28 @@ final class RecordFlowTest {
                                                 .toList()))
                         .toList();
         return before.with(topics, before.clients(), before.groups());
+    }
+
+    /// The shop has written all records of the partition.
+    private static PartitionView writtenUpTo(PartitionView it, long end) {
+        PartitionPast.Write write = new PartitionPast.Write("shop", new Snapshot.Range(0, end));
+        return new PartitionView(
+                it.id(),
+                it.replicas(),
+                it.adding(),
+                it.removing(),
+                it.isr(),
+                it.proposedIsr(),
+                it.elr(),
+                it.leader(),
+                it.leaderEpoch(),
+                it.logs(),
+                it.lost(),
+                it.recordsPerSecond(),
+                it.batches(),
+                it.suppressedBatches(),
+                it.appendedRecords(),
+                it.appendedBytes(),
+                new PartitionPast(false, Map.of(), Set.of(), null, List.of(write)));
     }
 }

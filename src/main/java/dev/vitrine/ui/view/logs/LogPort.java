@@ -3,11 +3,13 @@ package dev.vitrine.ui.view.logs;
 import dev.vitrine.event.TopicPartition;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Access to what a snapshot does not contain: the records in the logs, and the fate of those that
@@ -34,6 +36,11 @@ public interface LogPort {
     /// known.
     default @Nullable GroupPosition position(String group, TopicPartition partition) {
         return null;
+    }
+
+    /// What a consumer of this process read after its first `count` records, as far as it is known.
+    default List<ReadRun> readsSince(String consumer, long count) {
+        return List.of();
     }
 
     /// An empty port.

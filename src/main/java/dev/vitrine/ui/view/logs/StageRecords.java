@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.workload.GroupPosition;
+import dev.vitrine.workload.ReadRun;
 import dev.vitrine.workload.RecordFate;
 import dev.vitrine.workload.RecordId;
 
@@ -150,6 +151,11 @@ public final class StageRecords implements RecordContents {
     @Override
     public @Nullable RecordFate fate(RecordId id) {
         return port.fate(id);
+    }
+
+    @Override
+    public List<ReadRun> readsSince(String consumer, long count) {
+        return port.readsSince(consumer, count);
     }
 
     @Override
