@@ -208,9 +208,12 @@ public final class LessonConsumer extends ReadingClient {
         private final ReportPause pause = new ReportPause(clock, ReportPause.PROGRESS_MS);
 
         void reportIfDue() {
-            if (!pause.isOver()) {
-                return;
+            if (pause.isOver()) {
+                report();
             }
+        }
+
+        void report() {
             Report now = new Report(ledger.consumed(plan.name()), assignment());
             if (!now.equals(reported)) {
                 emit(now);
@@ -276,6 +279,10 @@ public final class LessonConsumer extends ReadingClient {
             // stop, are read again if the partition is still assigned.
             left.keySet().retainAll(kafka.assignment());
             left.forEach(kafka::seek);
+            if (!polled.isEmpty()) {
+                // The commit may be held, and the next poll does not end while time is paused.
+                progress.report();
+            }
             if (output != null && !polled.isEmpty() && !crashing) {
                 commitResults(output, polled);
             }

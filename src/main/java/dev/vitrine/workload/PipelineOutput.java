@@ -23,7 +23,8 @@ import java.util.function.Consumer;
 /// `transactional.id`, the results of a poll and the offsets after it are committed together, or
 /// none of them.
 ///
-/// All methods except [#crash] and [#timeSkipped] are called on the consumer's thread.
+/// All methods except [#crash] and [#timeSkipped] are called on the consumer's thread. The
+/// producer's thread reports, too.
 final class PipelineOutput {
     private static final Duration CLOSE = Duration.ofSeconds(1);
 
@@ -43,7 +44,9 @@ final class PipelineOutput {
     /// The number of the first result in the open transaction.
     private long first;
 
+    /// Guarded by this object, like [#pause].
     private Ledger.Produced reported;
+
     private final ReportPause pause;
 
     PipelineOutput(
@@ -100,6 +103,10 @@ final class PipelineOutput {
                         } else {
                             ledger.failed(id, LessonProducer.nameOf(failure));
                         }
+                        // The consumer's thread may wait for a commit that is held.
+                        if (ledger.produced(plan.name()).pending() == 0) {
+                            report();
+                        }
                     });
         } catch (IllegalStateException | KafkaException e) {
             ledger.failed(id, LessonProducer.nameOf(e));
@@ -145,13 +152,13 @@ final class PipelineOutput {
         time.skipped();
     }
 
-    void reportIfDue() {
+    synchronized void reportIfDue() {
         if (pause.isOver()) {
             report();
         }
     }
 
-    private void report() {
+    private synchronized void report() {
         Ledger.Produced now = ledger.produced(plan.name());
         if (!now.equals(reported)) {
             reported = now;
