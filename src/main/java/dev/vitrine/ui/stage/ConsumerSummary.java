@@ -263,7 +263,7 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
                         say("has read %s, and %s again", number, again),
                         say("has read %s", number));
             }
-            if (stored >= read) {
+            if (stored == read || (stored > read && !areOthersDone(view))) {
                 String all = grouped(stored);
                 String sentence =
                         isAboutWork(view)
@@ -274,6 +274,21 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
         }
         String sentence = say("has read %s", number);
         return content.options().showsInternals() ? List.of(sentence, number) : List.of(sentence);
+    }
+
+    /// Whether the records that it has not read are done: an earlier member of its group has read
+    /// them, or they are dead letters. Then "14 of 24" would look like lag.
+    private boolean areOthersDone(ClientView view) {
+        GroupView group = consumer.group();
+        if (group == null || group.totalLag() != 0 || isAboutWork(view)) {
+            return false;
+        }
+        return !new ShownConsumer(view.settings()).deadLetterTopic().isEmpty()
+                || content.snapshot().clients().stream()
+                        .filter(other -> other.group().equals(group.name()))
+                        .filter(other -> !other.name().equals(view.name()))
+                        .map(ClientView::consumed)
+                        .anyMatch(totals -> totals != null && totals.consumed() > 0);
     }
 
     /// Whether a lesson tells the records that it has fetched from those that it has processed.

@@ -60,7 +60,19 @@ record Readings(Reader reader, List<Cell> cells) {
     boolean isOnlyCommitted(Cell cell) {
         return cell.offset() >= reader.passed()
                 && cell.offset() < reader.committed()
-                && isNeverRead(cell);
+                && isNeverRead(cell)
+                && !isDeadLetter(cell);
+    }
+
+    /// Whether the group has copied the record to a dead-letter topic. A consumer does that before
+    /// it commits the record, unless it commits first.
+    boolean isDeadLetter(Cell cell) {
+        return cell.offset() < reader.committed()
+                && !reader.commitsFirst()
+                && reader.clients().stream()
+                        .filter(client ->
+                                !new ShownConsumer(client.settings()).deadLetterTopic().isEmpty())
+                        .anyMatch(client -> BadRecordWords.failsOn(client, cell));
     }
 
     private boolean isNeverRead(Cell cell) {

@@ -110,7 +110,7 @@ record WaitingBrackets(SignLines lines, Box line, Readings readings) {
                         .filter(cell ->
                                 first <= cell.offset()
                                         && cell.offset() < end
-                                        && !readings.gets(cell))
+                                        && (!readings.gets(cell) || readings.isDeadLetter(cell)))
                         .count();
         return NumberFormats.grouped(end - first - others);
     }

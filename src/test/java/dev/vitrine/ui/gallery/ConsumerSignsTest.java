@@ -20,6 +20,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.stage.RecordContents;
 import dev.vitrine.ui.stage.StageLayout;
@@ -95,6 +96,18 @@ class ConsumerSignsTest {
     }
 
     private List<String> texts(Sign sign, List<Reference> references) {
+        return draw(references).elements().stream()
+                .filter(each -> each.value() instanceof SignMeaning it && it.sign() == sign)
+                .map(DrawnElement::text)
+                .map(text -> text.replace('\n', ' '))
+                .toList();
+    }
+
+    private List<String> labels() {
+        return draw(List.of()).labels().stream().map(Shape.Label::text).toList();
+    }
+
+    private Drawing draw(List<Reference> references) {
         DrawingInput input =
                 new DrawingInput(
                         script.snapshot(),
@@ -104,21 +117,14 @@ class ConsumerSignsTest {
                         0,
                         null,
                         Theme.DARK.palette());
-        Drawing drawing =
-                Fx.on(() -> {
-                    StageLayout stage = new StageLayout();
-                    stage.setContents(contents);
-                    stage.setReceived((_, _, _) -> received);
-                    stage.setOptions(
-                            new StageOptions(
-                                    true, EnumSet.allOf(Term.class), List.of(), references, null));
-                    return stage.draw(input, new FontMeasure());
-                });
-        return drawing.elements().stream()
-                .filter(each -> each.value() instanceof SignMeaning it && it.sign() == sign)
-                .map(DrawnElement::text)
-                .map(text -> text.replace('\n', ' '))
-                .toList();
+        return Fx.on(() -> {
+            StageLayout stage = new StageLayout();
+            stage.setContents(contents);
+            stage.setReceived((_, _, _) -> received);
+            stage.setOptions(
+                    new StageOptions(true, EnumSet.allOf(Term.class), List.of(), references, null));
+            return stage.draw(input, new FontMeasure());
+        });
     }
 
     private void send(String topic, int partition, long offset, String key, String value) {
@@ -247,6 +253,41 @@ class ConsumerSignsTest {
         assertThat(texts(Sign.DEAD_LETTER)).containsOnlyOnce("copied");
         assertThat(texts(Sign.ON_FAILURE))
                 .containsExactly("copies what it cannot process to unreadable");
+    }
+
+    @Test
+    void deadLetterIsNotCalledUndone() {
+        orders(1);
+        script.topic("unreadable", List.of(List.of(1)));
+        annReads(Map.of("failsOn", "???", "deadLetterTopic", "unreadable"), 0);
+        send("orders", 0, 0, "Ann", "soup");
+        send("orders", 0, 1, "Ben", "???");
+        send("unreadable", 0, 0, "Ben", "???");
+        TopicPartition id = new TopicPartition("orders", 0);
+        GroupPosition.Read soup = new GroupPosition.Read("ann", 0, new RecordId("shop", 1));
+        records.positions.put(id, new GroupPosition(List.of(soup), 0));
+        script.consumed("ann", 1);
+        script.commit("kitchen", id, 2);
+
+        assertThat(texts(Sign.UNREAD)).isEmpty();
+        assertThat(texts(Sign.DEAD_LETTER)).containsOnlyOnce("copied");
+        assertThat(labels()).contains("has read 1");
+    }
+
+    @Test
+    void memberThatTookOverAndHasNoLagDoesNotSeemBehind() {
+        orders(1);
+        annReads(Map.of(), 0);
+        script.grow("orders", 0, 5);
+        script.consumed("ann", 3);
+        script.emit(new Event.ClientStopped(Event.OUTSIDE, script.nowMs(), "ann", Reason.NONE));
+        script.consumer("ben", "orders", "kitchen");
+        joins("ben", "");
+        kitchen("Stable", 2, member("ben", 0));
+        script.consumed("ben", 2);
+        script.commit("kitchen", new TopicPartition("orders", 0), 5);
+
+        assertThat(labels()).contains("has read 2");
     }
 
     @Test
