@@ -50,16 +50,17 @@ final class SavedAnswersJourneyTest {
             answer(open, 2);
             open.click("#start-again");
             answer(open, 1);
-            assertThat(text(open)).contains("first answer", "this lesson: 0 of 1");
+            assertThat(text(open)).contains("first answer", "earlier attempt", "in it: 1");
             assertThat(saved(open)).containsExactly(entry("None of them.", 2, false));
 
             open.click("#other-student");
             open.click("#keep-answers");
-            assertThat(text(open)).contains("this lesson: 0 of 1");
+            assertThat(text(open)).contains("earlier attempt");
 
             open.click("#other-student");
             open.click("#keep-run");
-            assertThat(text(open)).contains("this lesson: 1 of 1");
+            assertThat(text(open)).contains("in it: 1").doesNotContain("earlier attempt");
+            assertThat(saved(open)).containsExactly(entry("read_committed", 1, true));
 
             open.click("#other-student");
             open.click("#delete-answers");

@@ -5,6 +5,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.ui.model.Ending;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 
@@ -98,10 +99,18 @@ public final class AnswerSaving extends VBox {
                 all.stream()
                         .filter(each -> lesson != null && each.lesson().equals(lesson.id()))
                         .toList();
-        return say(
-                "The file has your first answer to each question. Right in this lesson: %d"
-                        + " of %d. In all lessons: %d of %d.",
-                right(here), here.size(), right(all), all.size());
+        // The page has one score, that of this attempt.
+        Ending ending = model.endingProperty().get();
+        boolean isThisAttempt =
+                ending != null && ending.asked() == here.size() && ending.right() == right(here);
+        return isThisAttempt || here.isEmpty()
+                ? say(
+                        "The file has your first answer to each question. Answers in it: %s",
+                        all.size())
+                : say(
+                        "The file has your first answer to each question, so some for this lesson"
+                                + " are from an earlier attempt. Answers in it: %s",
+                        all.size());
     }
 
     private static long right(List<AnswerSheet.Entry> answers) {

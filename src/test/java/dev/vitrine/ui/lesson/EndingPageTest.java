@@ -2,6 +2,7 @@ package dev.vitrine.ui.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue;
@@ -58,7 +59,11 @@ final class EndingPageTest {
                         (_, method, values) ->
                                 switch (method.getName()) {
                                     case "find" -> catalogue().find((String) values[0]);
-                                    case "firstAnswers" -> List.of();
+                                    case "firstAnswers" ->
+                                            List.of(
+                                                    new AnswerSheet.Entry(
+                                                            "other", "1.1", "Which?", "This.", 1,
+                                                            false));
                                     case "start" -> {
                                         started.add((Path) values[0]);
                                         yield null;
@@ -130,6 +135,21 @@ final class EndingPageTest {
 
         assertThat(saved).isEmpty();
         assertThat(said).startsWith("Type your name first.");
+    }
+
+    @Test
+    void pageHasOneScore() {
+        List<String> texts =
+                Fx.on(() ->
+                        page(List.of(), new ArrayList<>()).lookupAll(".label").stream()
+                                .map(label -> ((Label) label).getText())
+                                .toList());
+
+        assertThat(texts)
+                .filteredOn(text -> text.matches(".*\\d of \\d.*"))
+                .singleElement()
+                .asString()
+                .endsWith("You predicted 9 of 10.");
     }
 
     @Test
