@@ -97,6 +97,7 @@ final class Handout implements Callable<Integer> {
             if (!hasEnded(player.play(writer.audience()))) {
                 return Optional.empty();
             }
+            LessonSheet.falsePictures(player).forEach(spec.commandLine().getErr()::println);
             sayWhatIsLeftOut(parsed);
             return Optional.of(writer.page().get());
         }

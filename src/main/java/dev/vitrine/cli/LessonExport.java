@@ -87,6 +87,11 @@ record LessonExport(LessonLibrary library, CommandLine command) {
             try (LessonFilming filming =
                     new LessonFilming(handout.audience(), player, feed, library, left, right)) {
                 Outcome outcome = player.play(filming);
+                List<String> falsePictures = LessonSheet.falsePictures(player);
+                if (outcome.passed() && !falsePictures.isEmpty()) {
+                    sayWhyNot(lesson, String.join(" ", falsePictures));
+                    return Optional.empty();
+                }
                 if (outcome.passed()) {
                     return Optional.of(filming.page().write(handout.page().get(), links));
                 }

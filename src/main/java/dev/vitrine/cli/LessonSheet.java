@@ -38,6 +38,15 @@ record LessonSheet(Lesson lesson, LessonLibrary library, boolean hasAnswers) {
         return new Writer(transcript, () -> page(transcript));
     }
 
+    /// A sentence for each fact that the picture of its step contradicts.
+    static List<String> falsePictures(Player player) {
+        return player.factsNotInPictures().stream()
+                .map(fact ->
+                        "The fact %s, \"%s\", no longer holds in the picture at the end of its step. Give it a step of its own."
+                                .formatted(fact.id(), fact.text()))
+                .toList();
+    }
+
     private String page(LessonTranscript transcript) {
         if (lesson.diagnosis() != null) {
             return task().ofDiagnosis(transcript);

@@ -16,9 +16,13 @@ import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.TimeLimit;
 import dev.vitrine.projection.snapshot.FrameTraffic;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.workload.Ledger;
 import dev.vitrine.workload.Workload;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -59,6 +64,12 @@ final class ClusterObserver implements AutoCloseable {
     /// How long a wait continues while time is paused and there is no user, by the wall clock.
     /// Everything that was on its way has ended by then.
     private static final long PAUSED_MS_MAX = 5_000;
+
+    /// How long no event must come until a paused cluster counts as still, by the wall clock.
+    private static final long STILL_MS = 40;
+
+    /// How long a paused cluster may need to become still, by the wall clock.
+    private static final Duration STILL_WAIT_MAX = Duration.ofSeconds(1);
 
     private final SnapshotFeed feed;
     private final Cluster cluster;
@@ -120,6 +131,43 @@ final class ClusterObserver implements AutoCloseable {
     /// The state after all events before the call.
     Snapshot now() {
         return feed.now();
+    }
+
+    /// The same for a second cluster; empty for none.
+    Snapshot nowOnRight() {
+        return onRight == null ? Snapshot.EMPTY : onRight.now();
+    }
+
+    /// Whether these states have all that the ledgers know. A client reports its totals a little
+    /// later.
+    boolean isReported(Snapshot left, Snapshot right) {
+        return left.clients().stream().allMatch(this::hasReported)
+                && (onRight == null || right.clients().stream().allMatch(onRight::hasReported));
+    }
+
+    private boolean hasReported(ClientView client) {
+        Ledger.Produced known = workload.ledger().produced(client.name());
+        Produced shown = Objects.requireNonNullElse(client.produced(), Produced.NOTHING);
+        Consumed read = Objects.requireNonNullElse(client.consumed(), new Consumed(0, 0));
+        return !client.isHere()
+                || (shown.sent() >= known.sent()
+                        && shown.acknowledged() >= known.acknowledged()
+                        && read.consumed() >= workload.ledger().consumed(client.name()).records());
+    }
+
+    /// While the time is paused, waits until the requests on their way have ended and the clients
+    /// have reported their totals.
+    void awaitStill() throws InterruptedException {
+        TimeLimit limit = new TimeLimit(STILL_WAIT_MAX);
+        long events;
+        do {
+            events = eventCount();
+            TimeUnit.MILLISECONDS.sleep(STILL_MS);
+        } while ((events != eventCount() || !isReported(now(), nowOnRight())) && !limit.isOver());
+    }
+
+    private long eventCount() {
+        return feed.eventCount() + (onRight == null ? 0 : onRight.eventCount());
     }
 
     List<String> uncausedFailures() {
@@ -359,7 +407,7 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     /// The state now, without reading the logs. Only the ledger is used.
-    private ExpressionEvaluator factsWithoutLogs() {
+    ExpressionEvaluator factsWithoutLogs() {
         return onRight == null
                 ? new ExpressionEvaluator(withoutLogs(named))
                 : new ExpressionEvaluator(withoutLogs(named), onRight.withoutLogs(named));

@@ -73,6 +73,8 @@ public final class Player implements AutoCloseable {
 
     private final List<FactResult> results = new ArrayList<>();
     private final Map<String, String> answers = new TreeMap<>();
+    private final List<Expectation> unshown = new ArrayList<>();
+    private @Nullable StepEnd stepEnd;
     private long waitMsMax = Wait.WITHIN_MS_MAX;
     private boolean triesControls;
 
@@ -159,6 +161,25 @@ public final class Player implements AutoCloseable {
         return observer.now();
     }
 
+    /// Chooses the state for pictures until the lesson acts again. For the audience, on the
+    /// player's thread.
+    public StepEnd stepEnd() {
+        if (stepEnd == null) {
+            stepEnd = endOf(null, List.of());
+        }
+        return stepEnd;
+    }
+
+    private StepEnd endOf(@Nullable Step step, List<Expectation> held) {
+        return new StepEnd(observer, cluster.clock().nowMs(), step, held, unshown::add);
+    }
+
+    /// The facts with `now` that held, but no longer in the picture of their step. For the player's
+    /// thread.
+    public List<Expectation> factsNotInPictures() {
+        return List.copyOf(unshown);
+    }
+
     /// Limits all waits of the lesson, for tests in which it must fail.
     ///
     /// @param ms the limit, in the cluster's time
@@ -218,6 +239,7 @@ public final class Player implements AutoCloseable {
             setUp(audience);
             audience.onReady();
             if (challenge != null) {
+                stepEnd = null;
                 challenge.prepare(audience);
             }
             int number = 0;
@@ -228,6 +250,7 @@ public final class Player implements AutoCloseable {
                 Step last =
                         lesson.chapters().getLast().steps().getLast().withValues(observer.facts());
                 trial.check(last.guidance().trial(), waitMsMax, audience);
+                stepEnd = null;
                 audience.onTried(last);
             }
         } catch (LessonFailedException
@@ -359,7 +382,39 @@ public final class Player implements AutoCloseable {
                 audience.onVerdict(result);
             }
         }
+        // Otherwise the next record would come between the values of a text and its picture.
+        boolean pauses = hasChangingValues(step, audience) && !cluster.clock().isPaused();
+        try {
+            if (pauses) {
+                cluster.clock().pause();
+                observer.awaitStill();
+            }
+            endStep(number, step, begun, audience);
+        } finally {
+            if (pauses) {
+                cluster.clock().resume();
+            }
+        }
+        repairs.settle();
+    }
+
+    /// Whether a text has values while a producer sends by itself. A step with `running` goes on
+    /// while a person reads it, so its values change anyway.
+    private boolean hasChangingValues(Step step, Audience audience) {
+        return !step.guidance().values().isEmpty()
+                && !run.workload().sendingProducers().isEmpty()
+                && !(step.guidance().running() && audience.isPerson());
+    }
+
+    private void endStep(String number, Step step, Step begun, Audience audience) {
         Step ended = step.withValues(observer.facts());
+        List<Expectation> held =
+                results.stream()
+                        .filter(FactResult::holds)
+                        .map(FactResult::fact)
+                        .filter(fact -> !fact.isWatched() && step.expectations().contains(fact))
+                        .toList();
+        stepEnd = endOf(step, held);
         refer(begun, ended, audience);
         if (repairs.hasGivenUp()) {
             // The explanation would describe something that has not happened.
@@ -368,7 +423,6 @@ public final class Player implements AutoCloseable {
             audience.onExplanation(ended.explanation());
         }
         audience.onStepDone(number, ended, observer.now());
-        repairs.settle();
     }
 
     /// Each text has the values of the moment at which the student gets it.

@@ -75,9 +75,14 @@ final class LessonsTest {
             player.setTriesControls(true);
             StepsOnStage steps = new StepsOnStage(player);
             STAGES.put(lesson.id(), steps);
-            return lesson.hasReferences()
-                    ? ReferenceCheck.playOnLaptop(player, steps, feed, SHIPPED, steps.faults()::add)
-                    : player.play(steps);
+            Outcome outcome =
+                    lesson.hasReferences()
+                            ? ReferenceCheck.playOnLaptop(
+                                    player, steps, feed, SHIPPED, steps.faults()::add)
+                            : player.play(steps);
+            player.factsNotInPictures()
+                    .forEach(fact -> steps.faults().add(fact.id() + " is false in its picture"));
+            return outcome;
         }
     }
 

@@ -152,8 +152,7 @@ public class LessonFilming extends StillLesson {
     @Override
     void show(Snapshot snapshot, Snapshot onRight) {
         RunSpan.Mark before = last;
-        long nowMs = player.run().cluster().clock().nowMs();
-        RunSpan.Mark now = new RunSpan.Mark(nowMs, left.catchUp(), List.of(), right.catchUp());
+        RunSpan.Mark now = markOf(snapshot, onRight);
         last = now;
         if (isHidden()) {
             page.setDesk(snapshot, outputs);
@@ -170,6 +169,22 @@ public class LessonFilming extends StillLesson {
         for (int i = 0; before != null && i < LAYOUT_FRAMES; i++) {
             page.addFrame(HeadlessDrawing.of(frames::next));
         }
+    }
+
+    /// A movement ends at the picture that follows it. What the cluster has done since then belongs
+    /// to the next movement.
+    private RunSpan.Mark markOf(Snapshot snapshot, Snapshot onRight) {
+        long events = left.catchUp();
+        long rightEvents = right.catchUp();
+        if (!showsPast()) {
+            long nowMs = player.run().cluster().clock().nowMs();
+            return new RunSpan.Mark(nowMs, events, List.of(), rightEvents);
+        }
+        return new RunSpan.Mark(
+                Math.max(Math.max(snapshot.atMs(), onRight.atMs()), last == null ? 0 : last.ms()),
+                Math.min(events, snapshot.counters().events()),
+                List.of(),
+                Math.min(rightEvents, onRight.counters().events()));
     }
 
     private void film(RunSpan span) {

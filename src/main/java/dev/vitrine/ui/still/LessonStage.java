@@ -127,7 +127,8 @@ public final class LessonStage implements LessonTranscript.Stage {
     @Override
     public Figure draw(String caption) {
         Snapshot now = snapshots.next(snapshots.varies(guidance));
-        return Figure.of(HeadlessDrawing.of(() -> onPaper(now)), caption);
+        return snapshots.whilePaused(
+                () -> Figure.of(HeadlessDrawing.of(() -> onPaper(now)), caption));
     }
 
     private Drawing drawAt(Snapshot snapshot, Palette palette, double width, double height) {

@@ -12,7 +12,6 @@ import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.live.DilatableClock;
 import dev.vitrine.player.Audience;
 import dev.vitrine.player.ForwardingAudience;
 import dev.vitrine.player.Player;
@@ -48,7 +47,6 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     private final Audience next;
     private final boolean isChallenge;
     private final StillSnapshots snapshots;
-    private final DilatableClock clock;
     private final StillWindow window;
     private final LessonModel model;
 
@@ -76,7 +74,6 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
         this.next = next;
         this.isChallenge = lesson.isChallenge();
         this.snapshots = new StillSnapshots(player, feed);
-        this.clock = player.run().cluster().clock();
         this.window = HeadlessDrawing.of(() -> new StillWindow(player, library, format));
         this.model = window.model();
         this.play =
@@ -119,18 +116,18 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
         shown = snapshots.next(varies);
     }
 
-    /// The cluster's time stands still meanwhile, so that a slow computer causes no timeouts.
+    /// Whether the cluster has gone on since the state that is shown.
+    final boolean showsPast() {
+        return snapshots.isPast();
+    }
+
     final void take(String name) {
-        boolean wasPaused = clock.isPaused();
-        clock.pause();
-        try {
-            show(shown, snapshots.onRight());
-            lookAt(name, window);
-        } finally {
-            if (!wasPaused) {
-                clock.resume();
-            }
-        }
+        var _ =
+                snapshots.whilePaused(() -> {
+                    show(shown, snapshots.onRight());
+                    lookAt(name, window);
+                    return name;
+                });
     }
 
     private void take(String name, Prompt prompt) {

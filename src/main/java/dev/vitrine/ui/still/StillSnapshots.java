@@ -6,6 +6,7 @@ import dev.vitrine.live.DilatableClock;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.RightSide;
 import dev.vitrine.player.SnapshotFeed;
+import dev.vitrine.player.StepEnd;
 import dev.vitrine.projection.snapshot.RequestApi;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
@@ -27,15 +28,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The snapshots for still pictures of a lesson. They do not depend on how fast the computer is:
-/// the cluster has come to rest, and closed clients stay however long ago they closed.
+/// the cluster has come to rest, and closed clients stay however long ago they closed. If the texts
+/// of a step become false before that, [StepEnd] gives the state at the step's end.
 final class StillSnapshots {
     /// How long nothing must change, in the cluster's time. With classroom timings, followers learn
     /// the high watermark and consumers commit every half second.
     private static final long QUIET_MS = 1_000;
 
-    /// The longest wait, in the cluster's time at its normal speed.
+    /// The longest wait after a step, for all its pictures together. In the cluster's time at its
+    /// normal speed.
     private static final long WAIT_MS_MAX = 6_000;
 
     private static final long POLL_MS = 50;
@@ -53,6 +57,7 @@ final class StillSnapshots {
     private final @Nullable StillSnapshots right;
 
     private volatile Snapshot onRight = Snapshot.EMPTY;
+    private boolean isPast;
 
     /// The clients of the lesson, in the order in which they first came. Guarded by this object,
     /// like the fields below.
@@ -106,26 +111,50 @@ final class StillSnapshots {
     ///
     /// @param varies from [#varies]; then the picture shows work in progress, without a wait
     Snapshot next(boolean varies) {
-        if (right != null) {
-            onRight = right.next(varies);
-        }
-        long endMs = clock.nowMs() + WAIT_MS_MAX / clock.slowdown();
-        Snapshot now = feed.now();
+        StepEnd end = player.stepEnd();
+        long endMs = end.atMs() + WAIT_MS_MAX / clock.slowdown();
         try {
-            while (!varies && !isAtRest(now) && clock.nowMs() < endMs) {
+            while (!varies && !end.moment().isPast() && !isAtRest() && clock.nowMs() < endMs) {
                 player.awaitMore(POLL_MS);
-                now = feed.now();
             }
         } catch (InterruptedException e) {
             // The next wait of the player ends the lesson.
             Thread.currentThread().interrupt();
         }
-        return withAllClients(now);
+        StepEnd.Moment moment = end.moment();
+        isPast = moment.isPast();
+        if (right != null) {
+            onRight = right.withAllClients(moment.right());
+        }
+        return withAllClients(moment.left());
+    }
+
+    /// Whether the cluster has gone on since the state of the last [#next].
+    boolean isPast() {
+        return isPast;
+    }
+
+    /// Stops the cluster's time while a picture is drawn, so that a slow computer causes no
+    /// timeouts.
+    <T> T whilePaused(Supplier<T> draw) {
+        boolean wasPaused = clock.isPaused();
+        clock.pause();
+        try {
+            return draw.get();
+        } finally {
+            if (!wasPaused) {
+                clock.resume();
+            }
+        }
     }
 
     /// The state of the second cluster that belongs to the last [#next]; empty for none.
     Snapshot onRight() {
         return onRight;
+    }
+
+    private boolean isAtRest() {
+        return isAtRest(feed.now()) && (right == null || right.isAtRest());
     }
 
     private boolean isAtRest(Snapshot now) {
