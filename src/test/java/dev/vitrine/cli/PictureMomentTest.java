@@ -2,6 +2,7 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.web.Browser;
 
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 
 /// A picture on a page or on paper is of a moment at which the facts of its step hold.
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 final class PictureMomentTest {
     /// The batch leaves before the cluster has come to rest.
     private static final String LESSON =

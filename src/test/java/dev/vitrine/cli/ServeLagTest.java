@@ -2,6 +2,8 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.Sweep;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -14,6 +16,7 @@ import java.util.List;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it stops a process with a signal")
 @Tag("slow")
+@Tag(Sweep.ONLY_WHOLE)
 class ServeLagTest {
     /// Each takes a second. The lag counts after four.
     private static final int STOPS_MAX = 15;
