@@ -73,6 +73,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.ConfigWarnings", "the value of cleanup.policy"),
                     Map.entry("ui.model.DiagnosisCount", "the name of an MBean"),
                     Map.entry("ui.stage.StageLogs", "the value of cleanup.policy"),
+                    Map.entry("projection.refusal.KnownCluster", "Kafka's name of a group's type"),
                     Map.entry("projection.snapshot.Denial", "Kafka's names in an ACL"),
                     Map.entry("projection.snapshot.RightsFold", "Kafka's names in an ACL"),
                     Map.entry("ui.model.RightsInspector", "the wildcard of an ACL"),
