@@ -111,8 +111,13 @@ final class Play implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
+    /// False if the options are wrong.
+    private boolean wantsWindow;
+
     @Override
     public Integer call() throws InterruptedException {
+        wantsWindow =
+                !(pictures.areWanted() || headless || check || report != null || solution != null);
         Path file = in.file(lesson);
         if (wantsWindow() && Display.missing().isEmpty() && in.isExercise(file)) {
             WindowLauncher.open(file, null, 1, in.typed());
@@ -248,7 +253,7 @@ final class Play implements Callable<Integer> {
     }
 
     boolean wantsWindow() {
-        return !(pictures.areWanted() || headless || check || report != null || solution != null);
+        return wantsWindow;
     }
 
     private void printWrong(Outcome outcome) {
