@@ -61,6 +61,10 @@ public final class ConsolePane extends VBox implements AutoCloseable {
     private final Button stop = new Button();
     private final ToggleButton showsActions = new ToggleButton();
     private @Nullable Running running;
+
+    /// The run that the output is about; null for none.
+    private @Nullable LiveRun printedFor;
+
     private @Nullable List<ActionLog.Done> listed;
     private long refreshedMs = Long.MIN_VALUE / 2;
 
@@ -70,7 +74,7 @@ public final class ConsolePane extends VBox implements AutoCloseable {
     /// Whether a diagnosis hides the stage and the actions so far.
     private boolean isForDiagnosis;
 
-    private record Running(LiveRun run, Tool tool, ToolProcess process, OutputReader reader) {}
+    private record Running(Tool tool, ToolProcess process, OutputReader reader) {}
 
     /// @param shownRun the live run of the window, if there is one
     /// @param whenReady passes on the run if it takes commands now, and otherwise says why not
@@ -263,6 +267,8 @@ public final class ConsolePane extends VBox implements AutoCloseable {
     }
 
     private void start(String line, LiveRun run) {
+        forgetOtherRun();
+        printedFor = run;
         field.remember(line);
         field.clear();
         CommandRunner brokers = run.executor().commands();
@@ -270,7 +276,7 @@ public final class ConsolePane extends VBox implements AutoCloseable {
             ToolCommand command =
                     ToolCommand.parse(line).onlyAt(brokers.address(), brokers.ports());
             ToolProcess process = ToolProcess.start(command, true);
-            running = new Running(run, command.tool(), process, new OutputReader(command));
+            running = new Running(command.tool(), process, new OutputReader(command));
             print(ConsoleLine.typed("$ " + command.shownText()));
             if (run.cluster().clock().isPaused()) {
                 print(ConsoleLine.note(say("Time is paused. The brokers answer when it goes on.")));
@@ -323,6 +329,7 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         }
         refreshedMs = frameMs;
         listActions();
+        forgetOtherRun();
         Running now = running;
         if (now == null) {
             return;
@@ -337,13 +344,24 @@ public final class ConsolePane extends VBox implements AutoCloseable {
         output.add(ConsoleLine.output(now.reader, said.dropped(), lines));
         if (hasEnded) {
             end(now);
-        } else if (shownRun.get().filter(now.run::equals).isEmpty()) {
-            close();
+        }
+    }
+
+    /// The output of an earlier cluster would read like that of the present one.
+    private void forgetOtherRun() {
+        if (printedFor == null || shownRun.get().filter(printedFor::equals).isPresent()) {
+            return;
+        }
+        printedFor = null;
+        Running stopped = running;
+        close();
+        clear();
+        if (stopped != null) {
             print(
                     ConsoleLine.note(
                             say(
                                     "%s was stopped, because its cluster has ended.",
-                                    now.tool.script())));
+                                    stopped.tool.script())));
         }
     }
 

@@ -60,6 +60,9 @@ public final class LessonLayout {
     /// The view of one group. If a step names several, they are compared instead.
     private static final String GROUPS = "groups";
 
+    /// The slowdown at half speed.
+    private static final int HALF_SPEED = 2;
+
     /// What a step points at, with the selections that earlier steps have left.
     record Look(
             ViewDirective.@Nullable Resolved directive,
@@ -477,6 +480,7 @@ public final class LessonLayout {
         pulseMs = atMs;
         frameMs = (frozen.get() ? frozenAtMs : atMs) - stoodMs;
         if (isShown()) {
+            showSpeed();
             onFrame.accept(frameMs);
             if (desk != null) {
                 desk.frame(pulseMs);
@@ -505,10 +509,18 @@ public final class LessonLayout {
 
     /// Plays at half speed: the cluster and the picture.
     public void setHalfSpeed(boolean chosen) {
-        flow().setSlowdown(chosen ? 2 : 1);
         if (pacing != null) {
-            pacing.setSlowdown(chosen ? 2 : 1);
+            pacing.setSlowdown(chosen ? HALF_SPEED : 1);
         }
+        showSpeed();
+    }
+
+    /// The button and the picture follow the cluster's clock. A new cluster has another clock, and
+    /// the time bar changes it, too.
+    private void showSpeed() {
+        boolean isHalf = slowdown() == HALF_SPEED;
+        model.halfSpeedProperty().set(isHalf);
+        flow().setSlowdown(isHalf ? HALF_SPEED : 1);
     }
 
     /// How many real seconds a second of the cluster takes.

@@ -52,6 +52,7 @@ final class LessonHeader extends HBox {
         lessons.setId("to-lessons");
         lessons.setOnAction(event -> actions.showLessons());
         halfSpeed.setId("half-speed");
+        halfSpeed.selectedProperty().bindBidirectional(model.halfSpeedProperty());
         halfSpeed.setOnAction(event -> actions.setHalfSpeed(halfSpeed.isSelected()));
         checks.setId("show-checks");
         words.setId("show-words");

@@ -129,6 +129,7 @@ public final class LessonModel {
     private final ReviewModel review = new ReviewModel();
     private final TrialModel trial = new TrialModel(phase, references);
     private final ChallengeModel challenge = new ChallengeModel();
+    private final BooleanProperty halfSpeed = new SimpleBooleanProperty(this, "halfSpeed");
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
             new SimpleObjectProperty<>(this, "lesson");
@@ -473,6 +474,11 @@ public final class LessonModel {
 
     public ObjectProperty<@Nullable ShownQuestion> questionProperty() {
         return question;
+    }
+
+    /// Whether the cluster runs at half speed.
+    public BooleanProperty halfSpeedProperty() {
+        return halfSpeed;
     }
 
     /// Whether a speaker shows the lesson to a class.

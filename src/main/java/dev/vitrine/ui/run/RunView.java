@@ -57,7 +57,7 @@ public final class RunView implements AutoCloseable {
         /// Called regularly while the past is shown, because the current run continues.
         void onTick();
 
-        /// Another branch of a fork is shown.
+        /// Another cluster, a file or another branch of a fork is shown.
         void onAnotherRun();
     }
 
@@ -251,6 +251,7 @@ public final class RunView implements AutoCloseable {
                 model.begin(Map.of());
             }
         }
+        changeRun();
     }
 
     /// Shows a snapshot.
