@@ -80,7 +80,7 @@ final class WindowJourneyTest {
     @Tag("slow")
     @Tag(Sweep.ONLY_WHOLE)
     void keysAreLettersWhereOneTypes() {
-        open.robot.clickOn("#stage");
+        open.clickBroker(2);
         open.robot.type(KeyCode.DIGIT1);
         Await.until("broker 1 is selected", () -> titleIs("Broker 1"));
         open.robot.clickOn("#story-filter").write("k?");
@@ -88,7 +88,7 @@ final class WindowJourneyTest {
         assertThat(typed).isEqualTo("k?");
         assertThat(open.element("broker-1").state()).isEqualTo("RUNNING");
         open.robot.eraseText(2);
-        open.robot.clickOn("#stage");
+        open.clickBroker(2);
     }
 
     @Test
