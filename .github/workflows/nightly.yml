@@ -36,3 +36,21 @@ jobs:
           path: |
             target/surefire-reports
             target/golden
+  pages:
+    runs-on: ubuntu-latest
+    container: debian:stable
+    timeout-minutes: 120
+    steps:
+      - run: >-
+          apt-get update && apt-get install -y git maven npm chromium poppler-utils
+          fonts-dejavu-core libgtk-3-0 libxtst6 libxxf86vm1 libgl1
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: mvn -B -q -DskipTests package && npm ci --prefix src/test/js
+      - run: target/vitrine/bin/vitrine export course --html target/site
+      - run: node src/test/js/pages.mjs target/site/lessons/*.html
+      - run: node src/test/js/handouts.mjs
+      - run: node src/test/js/handouts.mjs --language de first-record
