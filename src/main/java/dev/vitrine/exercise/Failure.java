@@ -55,6 +55,13 @@ record Failure(Verdict verdict, String reason, String detail) {
                 "");
     }
 
+    static Failure readsAllInputFirst() {
+        return new Failure(
+                Verdict.STUCK,
+                say("Your program sends nothing until its input ends."),
+                say("Do not read all lines first. Send each line when it arrives."));
+    }
+
     static Failure printsWithoutEnd() {
         return new Failure(
                 Verdict.FLOODED,

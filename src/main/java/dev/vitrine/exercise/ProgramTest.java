@@ -120,13 +120,19 @@ final class ProgramTest implements Audience, AutoCloseable {
     public void onEnd(Outcome outcome) {
         Snapshot now = player.now();
         Results results = program.facts(now).results(exercise.writes());
-        if (results != null) {
-            findings =
-                    results.findings().stream()
-                            .filter(each -> each.kind() != Results.Kind.KEYLESS)
-                            .toList();
-        }
         failure = program.failure().orElseGet(() -> failureOf(outcome, now));
+        if (results != null) {
+            findings = results.findings().stream().filter(this::isReported).toList();
+        }
+    }
+
+    private boolean isReported(Finding finding) {
+        return switch (finding.kind()) {
+            case DOUBLED, REORDERED, FOREIGN -> true;
+            // A test may pass before the program has reached its last input.
+            case MISSING -> failure != null;
+            case KEYLESS, REKEYED -> false;
+        };
     }
 
     private @Nullable Failure failureOf(Outcome outcome, Snapshot now) {
@@ -149,11 +155,16 @@ final class ProgramTest implements Audience, AutoCloseable {
 
     private Failure overdue(Wait wait, Snapshot now) {
         long seconds = TimeUnit.MILLISECONDS.toSeconds(wait.withinMs());
-        if (program.isRunning() && !program.hasConnected()) {
-            return Failure.neverConnected(seconds);
-        }
-        if (program.isRunning() && program.isInputClosed()) {
+        boolean wasConnected = program.hasConnected();
+        boolean wasRunning = program.isRunning();
+        if (wasRunning && wasConnected && program.isInputClosed()) {
             return Failure.neverEnded(seconds);
+        }
+        if (waitsForEndOfInput()) {
+            return Failure.readsAllInputFirst();
+        }
+        if (wasRunning && !wasConnected) {
+            return Failure.neverConnected(seconds);
         }
         String otherGroup =
                 program.groups(now).stream()
@@ -161,6 +172,16 @@ final class ProgramTest implements Audience, AutoCloseable {
                         .findFirst()
                         .orElse("");
         return Failure.stuck(seconds, wait.text(), otherGroup);
+    }
+
+    private boolean waitsForEndOfInput() {
+        try {
+            return program.waitsForEndOfInput();
+        } catch (InterruptedException e) {
+            // The run of the tests sees the interrupt, and ends.
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     @Override

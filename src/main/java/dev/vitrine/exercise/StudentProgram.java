@@ -9,6 +9,7 @@ import dev.vitrine.lesson.expression.Results.Item;
 import dev.vitrine.live.Cluster;
 import dev.vitrine.live.ClusterException;
 import dev.vitrine.live.Subscription;
+import dev.vitrine.live.TimeLimit;
 import dev.vitrine.player.Player;
 import dev.vitrine.player.TestedProgram;
 import dev.vitrine.projection.snapshot.ClientsFold;
@@ -23,6 +24,7 @@ import dev.vitrine.workload.WorkloadException;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +37,11 @@ import java.util.OptionalInt;
 final class StudentProgram implements TestedProgram, AutoCloseable {
     /// The most events that wait until somebody asks whether the program has connected.
     private static final int EVENTS_MAX = 4_096;
+
+    /// How long a program may need for its first record after the end of its input.
+    private static final Duration AFTER_INPUT_MAX = Duration.ofSeconds(10);
+
+    private static final long LOOK_MS = 50;
 
     private final Exercise exercise;
     private final ProgramCommand command;
@@ -79,6 +86,7 @@ final class StudentProgram implements TestedProgram, AutoCloseable {
                 isInputClosed = true;
                 started().closeInput();
             }
+            case Action.RemoveFromGroup() -> removeFromGroups();
             case Action.KillProgram() -> kill();
         }
     }
@@ -118,24 +126,27 @@ final class StudentProgram implements TestedProgram, AutoCloseable {
     /// Does at once what Kafka does after `session.timeout.ms` and `transaction.timeout.ms`:
     /// removes the dead members from their groups, and aborts the open transactions.
     private void endSessions() {
-        Snapshot now = player.now();
-        List<Runnable> ends = new ArrayList<>();
-        for (String group : groups(now)) {
-            ends.add(() -> workload.administrator().removeMembers(group));
-        }
-        for (TransactionView each : now.transactions()) {
+        removeFromGroups();
+        for (TransactionView each : player.now().transactions()) {
             if (!isOwnTransactionalId(each.transactionalId())) {
-                ends.add(() -> workload.administrator().fence(each.transactionalId()));
+                endSession(() -> workload.administrator().fence(each.transactionalId()));
             }
         }
-        for (Runnable end : ends) {
-            try {
-                end.run();
-            } catch (WorkloadException e) {
-                // The timeout was earlier, or it ends the session later.
-                if (Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
+    }
+
+    private void removeFromGroups() {
+        for (String group : groups(player.now())) {
+            endSession(() -> workload.administrator().removeMembers(group));
+        }
+    }
+
+    private static void endSession(Runnable end) {
+        try {
+            end.run();
+        } catch (WorkloadException e) {
+            // The timeout was earlier, or it ends the session later.
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
             }
         }
     }
@@ -179,6 +190,25 @@ final class StudentProgram implements TestedProgram, AutoCloseable {
 
     boolean isInputClosed() {
         return isInputClosed;
+    }
+
+    /// Whether it has got lines, has written nothing, and writes as soon as its input ends. This
+    /// closes its input.
+    boolean waitsForEndOfInput() throws InterruptedException {
+        if (fed.isEmpty() || isInputClosed || !isRunning() || hasWritten()) {
+            return false;
+        }
+        run(new Action.CloseInput());
+        TimeLimit limit = new TimeLimit(AFTER_INPUT_MAX);
+        while (!hasWritten() && isRunning() && !limit.isOver()) {
+            player.awaitMore(LOOK_MS);
+        }
+        return hasWritten();
+    }
+
+    private boolean hasWritten() {
+        Results results = facts(player.now()).results(exercise.writes());
+        return results != null && results.written() > 0;
     }
 
     /// Whether any client outside Vitrine has connected during the test.

@@ -290,6 +290,15 @@ public sealed interface Action {
         }
     }
 
+    /// Removes the program's consumers from their groups, as the coordinator does after
+    /// `session.timeout.ms`. They learn of it with their next request.
+    record RemoveFromGroup() implements OfProgram {
+        @Override
+        public String text() {
+            return "remove the program from its group";
+        }
+    }
+
     /// Kills the program and all processes that it has started. Its held requests are lost.
     record KillProgram() implements OfProgram {
         @Override

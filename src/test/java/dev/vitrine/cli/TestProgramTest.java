@@ -57,7 +57,7 @@ final class TestProgramTest {
         assertThat(run("exercise", "one-bill", "--hints", "1", "--language", "en")).isZero();
 
         assertThat(out.toString())
-                .contains("cook-every-order", "in the group billing", "Hint 1 of 3")
+                .contains("cook-every-order", "in the group billing", "Hint 1 of 4")
                 .doesNotContain("Hint 2");
     }
 
@@ -90,11 +90,12 @@ final class TestProgramTest {
                 .contains(
                         "FAIL  Nothing goes wrong: Your program crashed with exit code 1.",
                         "| Unrecognized option: --no-such-option",
-                        "passed 0 of 2 tests",
+                        "passed 0 of 5 tests",
                         "the recording of test 1");
         assertThat(new ObjectMapper().readTree(json.toFile()).findValuesAsText("verdict"))
-                .containsExactly("crashed", "crashed");
-        assertThat(xml).content().contains("failures=\"2\"");
+                .hasSize(5)
+                .containsOnly("crashed");
+        assertThat(xml).content().contains("failures=\"5\"");
         try (Recording run = RecordingFile.open(record)) {
             assertThat(new RecordedRun(run).latest().snapshot().topic("meals")).isNotNull();
         }

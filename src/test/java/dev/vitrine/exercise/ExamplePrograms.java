@@ -43,6 +43,13 @@ public final class ExamplePrograms {
             return program.endsWith(".py");
         }
 
+        Verdict verdict() {
+            if (failingTest.equals("0")) {
+                return Verdict.PASSED;
+            }
+            return program.equals("reads_all_first.py") ? Verdict.STUCK : Verdict.WRONG;
+        }
+
         @Override
         public String toString() {
             return exercise + "/" + program;

@@ -109,7 +109,7 @@ final class VerdictsTest {
             String said = result.reason() + " " + result.detail();
             assertThat(result.verdict())
                     .as("test %s of %s: %s %s", result.number(), example, said, result.output())
-                    .isEqualTo(example.failingTest().equals("0") ? Verdict.PASSED : Verdict.WRONG);
+                    .isEqualTo(example.verdict());
             assertThat(said).contains(example.reason());
             if (!result.passed()) {
                 assertThat(example.failingTest())

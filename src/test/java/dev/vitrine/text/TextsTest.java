@@ -94,7 +94,14 @@ final class TextsTest {
     private static Map<String, String> texts() throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
         for (String folder :
-                List.of("lesson/challenge", "player", "exercise", "compare", "ui", "run")) {
+                List.of(
+                        "lesson/challenge",
+                        "lesson/expression",
+                        "player",
+                        "exercise",
+                        "compare",
+                        "ui",
+                        "run")) {
             add(texts, SourceTexts.in(CODE.resolve(folder)));
         }
         FxmlTexts.read().translatable().forEach(texts::putIfAbsent);

@@ -72,7 +72,7 @@ final class ExerciseJourneyTest {
         enter(open, command());
         Await.until(
                 "the results",
-                () -> text(open, "#exercise-summary").equals("Your program passed 0 of 2 tests."));
+                () -> text(open, "#exercise-summary").equals("Your program passed 0 of 5 tests."));
         open.click("#test-2");
         open.click("#show-moment");
         Await.until(

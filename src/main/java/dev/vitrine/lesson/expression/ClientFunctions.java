@@ -8,12 +8,14 @@ import dev.vitrine.fault.Fault;
 import dev.vitrine.projection.snapshot.ClientMetadata;
 import dev.vitrine.projection.snapshot.Denial;
 import dev.vitrine.projection.snapshot.FrameTraffic;
+import dev.vitrine.projection.snapshot.OutsideClient;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.projection.snapshot.Throttling;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -110,6 +112,18 @@ record ClientFunctions(Snapshot snapshot, boolean hasProgram) {
                         .filter(each -> each.key().equals(key))
                         .mapToLong(part)
                         .reduce(Long::sum)
+                        .orElse(Value.NONE));
+    }
+
+    Value weakestAcksOfProgram() {
+        return Value.of(
+                snapshot.clients().stream()
+                        .map(ClientView::outside)
+                        .filter(Objects::nonNull)
+                        .map(OutsideClient::acks)
+                        .filter(acks -> acks.equals("0") || acks.equals("1"))
+                        .mapToLong(Long::parseLong)
+                        .min()
                         .orElse(Value.NONE));
     }
 

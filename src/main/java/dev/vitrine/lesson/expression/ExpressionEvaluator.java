@@ -286,8 +286,18 @@ public final class ExpressionEvaluator {
             case HELD_OF -> clients().heldOf(name(arguments), name(arguments, 1));
             case WAITING_MS -> clients().waitingMs(name(arguments), name(arguments, 1));
             case TRANSACTIONAL_IDS -> Value.of(input.snapshot().transactions().size());
+            case ACKS -> clients().weakestAcksOfProgram();
+            case NOW_MS -> Value.of(input.snapshot().atMs());
             case RUNNING, ENDED -> program().ofProcess(function);
-            case RESULTS, WRITTEN, FINISHED, MISSING, DOUBLED, REORDERED, KEYLESS, FOREIGN ->
+            case RESULTS,
+                    WRITTEN,
+                    FINISHED,
+                    MISSING,
+                    DOUBLED,
+                    REORDERED,
+                    KEYLESS,
+                    REKEYED,
+                    FOREIGN ->
                     program().ofTopic(function, name(arguments));
             case WHO -> program().who(arguments.getFirst());
         };

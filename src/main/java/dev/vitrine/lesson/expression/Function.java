@@ -461,13 +461,20 @@ public enum Function {
                     + " than the first with that name",
             TOPIC),
     KEYLESS("keyless", NUMBER, "the number of results without a key", TOPIC),
+    REKEYED(
+            "rekeyed",
+            NUMBER,
+            "the number of results with another key than the first result with their name",
+            TOPIC),
     FOREIGN("foreign", NUMBER, "the number of results that match no input", TOPIC),
     WHO(
             "who",
             Value.Type.TEXT,
-            "the names of the records that missing, doubled, reordered or keyless counts; of"
-                    + " foreign, the first key and value",
+            "the names of the records that missing, doubled, reordered, keyless or rekeyed counts;"
+                    + " of foreign, how the first record differs from its input",
             COUNT),
+    ACKS("acks", NUMBER, "0 or 1 if a producer of the program has sent with these acks, or none"),
+    NOW_MS("nowMs", NUMBER, "the cluster's time; the difference of two values is a duration"),
     TRANSACTIONAL_IDS(
             "transactionalIds", NUMBER, "the number of transactional ids that the brokers know"),
     WAITING_MS(
@@ -539,6 +546,7 @@ public enum Function {
                     DOUBLED,
                     REORDERED,
                     KEYLESS,
+                    REKEYED,
                     FOREIGN ->
                     true;
             default -> false;
@@ -557,8 +565,11 @@ public enum Function {
                     DOUBLED,
                     REORDERED,
                     KEYLESS,
+                    REKEYED,
                     FOREIGN,
                     WHO,
+                    ACKS,
+                    NOW_MS,
                     TRANSACTIONAL_IDS,
                     WAITING_MS ->
                     true;

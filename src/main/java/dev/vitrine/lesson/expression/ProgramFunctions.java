@@ -30,7 +30,7 @@ record ProgramFunctions(@Nullable ProgramFacts program) {
             return Optional.empty();
         }
         return Optional.of(
-                "who needs missing, doubled, reordered, keyless or foreign, as in"
+                "who needs missing, doubled, reordered, keyless, rekeyed or foreign, as in"
                         + " who(missing(bills))");
     }
 
@@ -41,6 +41,7 @@ record ProgramFunctions(@Nullable ProgramFacts program) {
             case DOUBLED -> Kind.DOUBLED;
             case REORDERED -> Kind.REORDERED;
             case KEYLESS -> Kind.KEYLESS;
+            case REKEYED -> Kind.REKEYED;
             case FOREIGN -> Kind.FOREIGN;
             default -> null;
         };
@@ -81,8 +82,11 @@ record ProgramFunctions(@Nullable ProgramFacts program) {
         if (results == null || kind == null) {
             return Value.UNKNOWN;
         }
+        if (kind == Kind.FOREIGN) {
+            return new Value.Text(results.firstForeign());
+        }
         List<String> names = results.of(kind).stream().map(Finding::name).distinct().toList();
-        if (names.size() <= 1 || kind == Kind.FOREIGN) {
+        if (names.size() <= 1) {
             return new Value.Text(names.isEmpty() ? "" : names.getFirst());
         }
         int listed = Math.min(NAMES_MAX, names.size()) - 1;

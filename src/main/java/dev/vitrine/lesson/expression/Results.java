@@ -1,5 +1,7 @@
 package dev.vitrine.lesson.expression;
 
+import static dev.vitrine.text.Texts.say;
+
 import dev.vitrine.event.TopicPartition;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /// The records that a program has written, compared with its inputs. A record is the result of an
 /// input that has the same key and value. A fed line has no key, so only the value counts.
@@ -18,7 +21,10 @@ import java.util.Objects;
 /// @param written the same with those that are not replicated yet or in an open transaction
 /// @param isFinished whether the last inputs have results, or a record is the result of no input
 /// @param findings what is wrong with the visible records
-public record Results(int visible, int written, boolean isFinished, List<Finding> findings) {
+/// @param firstForeign the first record that is the result of no input, and how it differs from the
+///   input that it resembles; empty for none
+public record Results(
+        int visible, int written, boolean isFinished, List<Finding> findings, String firstForeign) {
 
     /// An input, or a record of the program.
     ///
@@ -49,6 +55,8 @@ public record Results(int visible, int written, boolean isFinished, List<Finding
         REORDERED,
         /// A result has no key.
         KEYLESS,
+        /// A result has another key than the first result with the same name.
+        REKEYED,
         /// A record is the result of no input.
         FOREIGN
     }
@@ -79,6 +87,7 @@ public record Results(int visible, int written, boolean isFinished, List<Finding
         private final boolean areLines;
         private final Map<Content, List<Integer>> byContent = new HashMap<>();
         private final Map<String, Latest> latest = new HashMap<>();
+        private final Map<String, String> firstKeys = new HashMap<>();
         private final BitSet answered = new BitSet();
         private final List<Finding> findings = new ArrayList<>();
 
@@ -107,6 +116,8 @@ public record Results(int visible, int written, boolean isFinished, List<Finding
             String name = inputs.get(same.getFirst()).name();
             if (result.key == null) {
                 findings.add(new Finding(Kind.KEYLESS, name, result));
+            } else if (!firstKeys.computeIfAbsent(name, _ -> result.key).equals(result.key)) {
+                findings.add(new Finding(Kind.REKEYED, name, result));
             }
             int input = same.stream().filter(each -> !answered.get(each)).findFirst().orElse(-1);
             if (input < 0) {
@@ -135,8 +146,40 @@ public record Results(int visible, int written, boolean isFinished, List<Finding
                                     && Objects.equals(inputs.get(i + 1).partition, input.partition);
                 }
             }
-            boolean hasForeign = findings.stream().anyMatch(each -> each.kind == Kind.FOREIGN);
-            return new Results(visible, written, hasLast || hasForeign, List.copyOf(findings));
+            Optional<Item> foreign =
+                    findings.stream()
+                            .filter(each -> each.kind == Kind.FOREIGN)
+                            .map(Finding::item)
+                            .findFirst();
+            return new Results(
+                    visible,
+                    written,
+                    hasLast || foreign.isPresent(),
+                    List.copyOf(findings),
+                    foreign.map(this::difference).orElse(""));
+        }
+
+        /// Values get no quotation marks, because these may be the difference.
+        private String difference(Item foreign) {
+            String value = foreign.value;
+            for (Item input : inputs) {
+                if (input.value.equals(value) && input.key != null) {
+                    return foreign.key == null
+                            ? say("%s without the key %s", value, input.key)
+                            : say(
+                                    "%s with the key %s in place of %s",
+                                    value, foreign.key, input.key);
+                }
+            }
+            if (value.isEmpty()) {
+                return say("a record without a value");
+            }
+            return inputs.stream()
+                    .map(Item::value)
+                    .filter(each -> value.contains(each) || each.contains(value))
+                    .findFirst()
+                    .map(each -> say("%s in place of %s", value, each))
+                    .orElse(value);
         }
     }
 }

@@ -456,9 +456,10 @@ public final class ActionSchema {
                             "Makes a producer abort its transaction."),
                     field(
                             "program",
-                            new OneOf(List.of("start", "closeInput", "kill")),
+                            new OneOf(List.of("start", "closeInput", "removeFromGroup", "kill")),
                             "In an exercise: start starts the student's command, closeInput ends"
-                                    + " its standard input, and kill kills it."),
+                                + " its standard input, removeFromGroup removes its consumers from"
+                                + " their group, and kill kills it."),
                     field(
                             "feed",
                             new Items(new Text(), 1, LINES_MAX),

@@ -90,7 +90,7 @@ final class ExerciseReader {
                 switch (action) {
                     case Action.StartProgram _ -> !isRunning;
                     case Action.Feed _, Action.CloseInput _ -> isInputOpen;
-                    case Action.KillProgram _ -> isRunning;
+                    case Action.RemoveFromGroup _, Action.KillProgram _ -> isRunning;
                 };
         if (!isPossible) {
             String state =
@@ -100,7 +100,9 @@ final class ExerciseReader {
             throw step.wrong("act", "a test cannot " + action.text() + " here: " + state);
         }
         isRunning = !(action instanceof Action.KillProgram);
-        isInputOpen = isRunning && !(action instanceof Action.CloseInput);
+        if (!(action instanceof Action.RemoveFromGroup)) {
+            isInputOpen = isRunning && !(action instanceof Action.CloseInput);
+        }
     }
 
     /// Reads an action on the program.
@@ -124,6 +126,7 @@ final class ExerciseReader {
         }
         return switch (fields.text("program")) {
             case "start" -> new Action.StartProgram();
+            case "removeFromGroup" -> new Action.RemoveFromGroup();
             case "kill" -> new Action.KillProgram();
             default -> new Action.CloseInput();
         };

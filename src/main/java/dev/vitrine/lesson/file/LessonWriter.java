@@ -349,6 +349,7 @@ public final class LessonWriter {
                     RightsFields.write(json.part(exists ? "addAcl" : "removeAcl"), acl);
             case Action.StartProgram() -> json.put("program", "start");
             case Action.CloseInput() -> json.put("program", "closeInput");
+            case Action.RemoveFromGroup() -> json.put("program", "removeFromGroup");
             case Action.KillProgram() -> json.put("program", "kill");
             case Action.Feed(List<String> lines) -> json.put("feed", lines);
             case Action.AddBroker() -> json.part("addBroker");

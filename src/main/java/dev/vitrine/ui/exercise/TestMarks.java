@@ -89,7 +89,7 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
                     case DOUBLED -> say("will be written again: %s", names);
                     case REORDERED -> say("will come too late: %s", names);
                     case MISSING -> say("will get no result: %s", names);
-                    case FOREIGN, KEYLESS -> say("will match no input: %s", names);
+                    case FOREIGN, KEYLESS, REKEYED -> say("will match no input: %s", names);
                 };
         return new Findings.Alike(id, values, later);
     }
@@ -99,7 +99,7 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
             case DOUBLED -> say("there twice: %s", names);
             case REORDERED -> say("out of order: %s", names);
             case MISSING -> say("skipped: %s", names);
-            case FOREIGN, KEYLESS -> say("matches no input: %s", names);
+            case FOREIGN, KEYLESS, REKEYED -> say("matches no input: %s", names);
         };
     }
 

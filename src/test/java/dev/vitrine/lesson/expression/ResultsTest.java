@@ -7,6 +7,7 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.lesson.expression.Results.Finding;
 import dev.vitrine.lesson.expression.Results.Item;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -56,6 +57,39 @@ final class ResultsTest {
         assertThat(billed("Zoe").of(Results.Kind.FOREIGN))
                 .extracting(Finding::name)
                 .containsExactly("\"Zoe\" = \"pizza\"");
+    }
+
+    @Test
+    void resultIsRekeyedIfAnEarlierOneOfItsNameHadAnotherKey() {
+        Results results =
+                Results.compare(
+                        lines("Ann: soup", "Ben: soup", "Ann: cake", "Ben: cake"),
+                        List.of(
+                                new Item("soup", "Ann: soup", ORDERS, 0),
+                                new Item("Ben", "Ben: soup", ORDERS, 1),
+                                new Item("cake", "Ann: cake", ORDERS, 2),
+                                new Item("Ben", "Ben: cake", ORDERS, 3)),
+                        4);
+
+        assertThat(results.findings())
+                .extracting(Finding::kind, Finding::name)
+                .containsExactly(tuple(Results.Kind.REKEYED, "Ann"));
+    }
+
+    @Test
+    void firstForeignRecordSaysHowItDiffersFromItsInput() {
+        assertThat(billed("Ann").firstForeign()).isEmpty();
+        assertThat(billed("Zoe").firstForeign())
+                .isEqualTo("pizza with the key Zoe in place of Ann");
+        assertThat(foreign(null, "pizza")).isEqualTo("pizza without the key Ann");
+        assertThat(foreign("Ann", "\"pizza\"")).isEqualTo("\"pizza\" in place of pizza");
+        assertThat(foreign("Ann", "")).isEqualTo("a record without a value");
+        assertThat(foreign("Ann", "soup")).isEqualTo("soup");
+    }
+
+    private static String foreign(@Nullable String key, String value) {
+        return Results.compare(records(ORDERS, "Ann"), List.of(new Item(key, value, BILLS, 0)), 1)
+                .firstForeign();
     }
 
     @Test

@@ -67,6 +67,7 @@ final class ExerciseReaderTest {
                     "writes": "orders"  | "writes": "bills"               | there is no topic "bills"
                     "writes"            | "group": "g", "writes"          | a group needs the topic
                     "start"             | "kill"                          | cannot kill the program here: it does not run
+                    "start"             | "removeFromGroup"               | it does not run
                     "closeInput"        | "start"                         | cannot start the program here: it runs
                     { "feed": ["Ann"] } | { "time": "pause" }             | does not change the cluster's time
                     "Ann"               | "Ann\\nBen"                     | no line break

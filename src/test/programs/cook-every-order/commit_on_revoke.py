@@ -1,0 +1,26 @@
+"""Wrong: when it gives up its partitions, it commits without waiting for the meals."""
+
+import os
+
+from confluent_kafka import Consumer, Producer
+
+BROKERS = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
+
+
+def main() -> None:
+    consumer = Consumer(
+        {"bootstrap.servers": BROKERS, "group.id": "kitchen", "enable.auto.commit": False}
+    )
+    producer = Producer({"bootstrap.servers": BROKERS, "enable.idempotence": True})
+    consumer.subscribe(["orders"], on_revoke=lambda *_: consumer.commit(asynchronous=False))
+    while True:
+        order = consumer.poll(1.0)
+        if order is None or order.error():
+            continue
+        producer.produce("meals", key=order.key(), value=order.value())
+        if order.offset() % 100 == 99:
+            producer.flush()
+            consumer.commit(order, asynchronous=False)
+
+
+main()
