@@ -238,7 +238,7 @@ final class LessonLinter {
     /// Whether the effect of an action comes later than the action.
     private static boolean hasLaterEffect(Action action) {
         return action instanceof Action.Send
-                || action instanceof Action.OfProgram
+                || (action instanceof Action.OfProgram && !(action instanceof Action.KillProgram))
                 || action instanceof Action.Transact
                 || action instanceof Action.StartConsumer
                 || action instanceof Action.StopClient
