@@ -173,9 +173,7 @@ public final class RequestSummary {
 
     private static String firstOf(List<String> names) {
         String named = String.join(", ", names.subList(0, Math.min(NAMED_MAX, names.size())));
-        return names.size() > NAMED_MAX
-                ? named + " and " + (names.size() - NAMED_MAX) + " more"
-                : named;
+        return names.size() > NAMED_MAX ? named + ", +" + (names.size() - NAMED_MAX) : named;
     }
 
     /// The size of the records in a response, in bytes.
@@ -246,9 +244,7 @@ public final class RequestSummary {
 
         public About about() {
             return new About(
-                    count > NAMED_MAX
-                            ? text + " and " + (count - NAMED_MAX) + " more"
-                            : text.toString(),
+                    count > NAMED_MAX ? text + ", +" + (count - NAMED_MAX) : text.toString(),
                     partitions,
                     "",
                     List.of());

@@ -23,8 +23,8 @@ final class RequestSummaryTest {
     @Test
     void ofManyTopicsOrGroupsOnlyTheFirstAreNamed() {
         assertThat(text(groups("a"))).isEqualTo("a");
-        assertThat(text(groups("a", "b", "c", "d"))).isEqualTo("a, b and 2 more");
-        assertThat(text(topics("a", "b", "c"))).isEqualTo("a, b and 1 more");
+        assertThat(text(groups("a", "b", "c", "d"))).isEqualTo("a, b, +2");
+        assertThat(text(topics("a", "b", "c"))).isEqualTo("a, b, +1");
     }
 
     @Test

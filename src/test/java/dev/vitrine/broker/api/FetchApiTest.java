@@ -77,10 +77,10 @@ final class FetchApiTest {
         int session = begin(at("a", 0), at("b", 0));
 
         assertThat(about(incremental(session, 1))).isEqualTo("b-0, a-0");
-        assertThat(about(incremental(session, 1, at("c", 0)))).isEqualTo("b-0, c-0 and 1 more");
+        assertThat(about(incremental(session, 1, at("c", 0)))).isEqualTo("b-0, c-0, +1");
         assertThat(about(incremental(session, 1, forget("b")))).isEqualTo("a-0");
         ask(incremental(session, 1, at("c", 0)));
-        assertThat(about(incremental(session, 2))).isEqualTo("c-0, a-0 and 1 more");
+        assertThat(about(incremental(session, 2))).isEqualTo("c-0, a-0, +1");
         assertThat(about(incremental(session, 7))).as("not its turn").isEmpty();
         assertThat(about(full(at("c", 0)))).isEqualTo("c-0");
     }
