@@ -37,7 +37,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,20 +137,20 @@ final class Play implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         TextLesson text = new TextLesson(out, solution == null ? null : solution(parsed, solution));
         KeptPictures kept = pictures.kept();
-        List<String> unseen = new ArrayList<>();
+        PictureReport drawn = new PictureReport();
         boolean checksReferences = check && parsed.hasReferences() && canDraw();
         Outcome outcome =
                 pictures.areWanted() || checksReferences
-                        ? playAndDraw(parsed, text, kept, checksReferences ? unseen::add : null)
+                        ? playAndDraw(parsed, text, kept, checksReferences ? drawn : null)
                         : play(parsed, text);
         write(outcome);
         boolean isWrong = check && !outcome.passed();
         if (isWrong) {
             printWrong(outcome);
         }
-        unseen.forEach(spec.commandLine().getErr()::println);
+        drawn.print(out, spec.commandLine().getErr());
         boolean differs = kept != null && printDifferences(kept);
-        return isWrong || differs || !unseen.isEmpty() ? ExitCodes.FAILED : 0;
+        return isWrong || differs || drawn.hasFailed() ? ExitCodes.FAILED : 0;
     }
 
     private Outcome play(Lesson parsed, TextLesson text) throws InterruptedException {
@@ -173,13 +172,12 @@ final class Play implements Callable<Integer> {
         return why.isEmpty();
     }
 
-    /// @param unseen gets a sentence for each reference that the stage does not show; null to leave
-    ///   them unchecked
+    /// @param drawn gets what the check of the pictures finds; null to leave them unchecked
     private Outcome playAndDraw(
             Lesson parsed,
             TextLesson text,
             @Nullable KeptPictures kept,
-            @Nullable Consumer<String> unseen)
+            @Nullable PictureReport drawn)
             throws InterruptedException {
         LessonScreenshots.Format format = pictures.format();
         pictures.prepareFolder();
@@ -196,9 +194,9 @@ final class Play implements Callable<Integer> {
                                         text, player, feed, in.library(), format, take)
                                 : null) {
             Audience audience = screenshots == null ? text : screenshots;
-            return unseen == null
+            return drawn == null
                     ? player.play(audience)
-                    : ReferenceCheck.play(player, audience, feed, in.library(), unseen);
+                    : ReferenceCheck.play(player, audience, feed, in.library(), drawn);
         }
     }
 

@@ -18,6 +18,7 @@ import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.SideBySide;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Expression;
@@ -362,7 +363,7 @@ public final class Player implements AutoCloseable {
                     audience);
         }
         Step begun = step.withValues(observer.facts());
-        refer(begun, begun, audience);
+        refer(begun, begun, false, audience);
         if (!begun.narration().isEmpty()) {
             audience.onNarration(begun.narration());
         }
@@ -415,7 +416,12 @@ public final class Player implements AutoCloseable {
                         .filter(fact -> !fact.isWatched() && step.expectations().contains(fact))
                         .toList();
         stepEnd = endOf(step, held);
-        refer(begun, ended, audience);
+        boolean areTrue =
+                !held.isEmpty()
+                        && results.stream()
+                                .allMatch(each ->
+                                        each.holds() || !step.expectations().contains(each.fact()));
+        refer(begun, ended, areTrue, audience);
         if (repairs.hasGivenUp()) {
             // The explanation would describe something that has not happened.
             audience.onExplanation(say(repairs.whyGivenUp()));
@@ -426,12 +432,15 @@ public final class Player implements AutoCloseable {
     }
 
     /// Each text has the values of the moment at which the student gets it.
-    private static void refer(Step begun, Step ended, Audience audience) {
+    ///
+    /// @param hasPins whether the facts of the step hold, so that its own words may be on the stage
+    private static void refer(Step begun, Step ended, boolean hasPins, Audience audience) {
         List<Reference> references =
                 Stream.concat(
                                 begun.guidance().references().stream()
                                         .filter(each -> !each.isResult()),
                                 ended.guidance().references().stream().filter(Reference::isResult))
+                        .filter(each -> each.sign() != Sign.PIN || (hasPins && each.isResult()))
                         .toList();
         if (!references.isEmpty()) {
             audience.onReferences(references);

@@ -73,13 +73,20 @@ final class PlayTest {
         int exit = run("play", hidden + "", "--headless", "--check");
 
         assertThat(exit).isEqualTo(1);
-        assertThat(out.toString()).doesNotContain("✗");
+        assertThat(out.toString())
+                .doesNotContain("✗")
+                .containsPattern("Labels on the stage: \\d+ in 1.1, \\d+ in 1.2");
+        String advice =
+                " The log has no such record yet, or too many records for the room. Wait for the"
+                        + " record, or name newer or fewer ones.";
         assertThat(err.toString().lines())
                 .containsExactly(
                         "Step 1.1 refers to \"records\" (orders-0 0..9), but on a projector the"
-                                + " stage does not show it.",
+                                + " stage does not show it."
+                                + advice,
                         "Step 1.1 refers to \"records\" (orders-0 0..9), but at 1280x720 the stage"
-                                + " does not show it.");
+                                + " does not show it."
+                                + advice);
     }
 
     @Test

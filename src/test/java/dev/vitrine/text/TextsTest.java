@@ -45,6 +45,8 @@ final class TextsTest {
                     "HeadlessDrawing",
                     "NamedElements",
                     "ReferenceCheck",
+                    "LayoutFaults",
+                    "StageMeasure",
                     "SystemDescription",
                     "JavaFxErrors",
                     "Appearance");

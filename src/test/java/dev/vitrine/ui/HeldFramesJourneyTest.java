@@ -91,6 +91,11 @@ final class HeldFramesJourneyTest {
         open.robot.push(KeyCode.SHORTCUT, KeyCode.A).write("0");
         open.submit("#add-producer");
         Await.until("the producer's card", () -> open.hasElement("client-checkout"));
+        // The picture of one partition has a wire for each held request.
+        open.clickOn(open.window().stage(), "row-orders-0");
+        Await.until(
+                "one partition",
+                () -> open.hasElement("all-partitions") && !open.window().stage().isMoving());
     }
 
     private static void sendOne() {

@@ -32,9 +32,11 @@ final class ZoomJourneyTest {
             open.session().create(new Forms.Topic("orders", PARTITIONS, 3, 2));
             Await.until("orders on the stage", () -> open.hasElement("replica-orders-2@3"));
             Await.until("all in sync", () -> open.window().shown().underReplicated() == 0);
-            assertThat(level(open)).isEqualTo("Logs · auto");
+            assertThat(level(open)).isEqualTo("Records · auto");
 
-            open.robot.clickOn("#stage");
+            open.clickOn(open.window().stage(), "topic-orders");
+            open.robot.type(KeyCode.MINUS);
+            Await.until("logs", () -> levelIs(open, "Logs"));
             open.robot.type(KeyCode.MINUS);
             Await.until("rows", () -> levelIs(open, "Rows"));
             open.robot.type(KeyCode.MINUS);
@@ -44,14 +46,14 @@ final class ZoomJourneyTest {
             open.robot.type(KeyCode.EQUALS);
             Await.until("rows from below", () -> levelIs(open, "Rows"));
             open.robot.type(KeyCode.DIGIT0);
-            Await.until("as has room", () -> levelIs(open, "Logs · auto"));
+            Await.until("as has room", () -> levelIs(open, "Records · auto"));
             showsTheSameState(open);
 
             open.robot.clickOn("#zoom-out");
-            Await.until("rows again", () -> levelIs(open, "Rows"));
+            Await.until("logs again", () -> levelIs(open, "Logs"));
             showsTheSameState(open);
             open.robot.clickOn("#zoom-level");
-            Await.until("as has room again", () -> levelIs(open, "Logs · auto"));
+            Await.until("as has room again", () -> levelIs(open, "Records · auto"));
         }
     }
 

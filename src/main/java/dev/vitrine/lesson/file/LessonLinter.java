@@ -14,6 +14,8 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Expression;
@@ -115,6 +117,7 @@ final class LessonLinter {
                 if (!lesson.isChallenge()) {
                     // A challenge checks its facts when the cluster has settled.
                     linter.checkNow(step, place);
+                    linter.checkPins(step, place);
                 }
                 linter.checkWaits(step, known, place);
                 linter.checkPause(step, place);
@@ -168,6 +171,7 @@ final class LessonLinter {
 
     private void checkStep(Step step, Set<String> clients, Place place) {
         checkNow(step, place);
+        checkPins(step, place);
         checkPause(step, place);
         checkRates(step.actions(), place.then("act"));
         checkClients(step, clients, place);
@@ -208,6 +212,19 @@ final class LessonLinter {
     }
 
     // ---- steps ---------------------------------------------------------------------------------
+
+    private void checkPins(Step step, Place place) {
+        boolean hasFact = step.expectations().stream().anyMatch(fact -> !fact.isWatched());
+        for (Reference each : step.guidance().references()) {
+            if (each.sign() == Sign.PIN
+                    && !(each.isResult() && hasFact && !each.things().isEmpty())) {
+                add(
+                        place,
+                        "the pin \"%s\" is never shown: it needs a thing, and stands in the explanation of a step with a fact"
+                                .formatted(each.phrase()));
+            }
+        }
+    }
 
     private void checkNow(Step step, Place place) {
         if (!step.waits().isEmpty()

@@ -1,8 +1,8 @@
 package dev.vitrine.ui.common;
 
 import dev.vitrine.live.OperatingSystem;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.panel.Drawer;
-import dev.vitrine.ui.stage.ZoomLevel;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 
 import org.jspecify.annotations.Nullable;
 

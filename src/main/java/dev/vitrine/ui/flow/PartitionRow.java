@@ -18,6 +18,7 @@ import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.DeletedPlaces;
 import dev.vitrine.ui.log.EmptyPlaces;
 import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogElements;
 import dev.vitrine.ui.log.LogLabels;
 import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.log.LogTrack;
@@ -27,7 +28,6 @@ import dev.vitrine.ui.log.RecordText;
 import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.stage.ClientColours;
-import dev.vitrine.ui.stage.StageLogElements;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -191,9 +191,9 @@ final class PartitionRow {
         if (isNamed) {
             new EmptyPlaces(row, track).draw(count() == 0 ? Math.min(window.to(), 3) : 0);
             new DeletedPlaces(row, track).draw(deleted);
-            new StageLogElements(drawn).add(true);
+            new LogElements(drawn).add(true);
         } else {
-            new StageLogElements(drawn).addLinks();
+            new LogElements(drawn).addLinks();
         }
         if (density.hasOffsets()) {
             writeOffsets(row, track);

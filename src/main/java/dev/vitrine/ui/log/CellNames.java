@@ -42,18 +42,44 @@ record CellNames(
                 records.add(record);
             }
         }
-        if (records.isEmpty()) {
-            return NONE;
-        }
         DistinctTexts small = shortener(width - AIR, TextStyle.SMALL, measure);
-        Map<RecordRow, String> lines = names(records, Name::ofLine, small);
+        Map<RecordRow, String> own = alike(cells, width, small, measure);
+        Map<RecordRow, String> lines = new LinkedHashMap<>(own);
+        lines.putAll(names(records, Name::ofLine, small));
         if (!isTall) {
             return new CellNames(lines, Map.of(), Map.of());
         }
         List<RecordRow> keyed = records.stream().filter(RecordText::hasKey).toList();
+        Map<RecordRow, String> keys = new LinkedHashMap<>(own);
+        keys.putAll(names(keyed, Name::ofKey, small));
         DistinctTexts body = shortener(width - CellLabel.AIR - 1, TextStyle.BODY, measure);
-        return new CellNames(
-                lines, names(keyed, Name::ofKey, small), names(keyed, Name::ofValue, body));
+        return new CellNames(lines, keys, names(keyed, Name::ofValue, body));
+    }
+
+    /// The records of a lesson whose names would be cut to the same beginning, such as `cust-1041`
+    /// and `cust-2177`.
+    private static Map<RecordRow, String> alike(
+            List<Cell> cells, double width, DistinctTexts shortener, TextMeasure measure) {
+        Map<String, List<RecordRow>> byLabel = new LinkedHashMap<>();
+        for (Cell cell : cells) {
+            RecordRow record = cell.record();
+            if (record != null && record.id() != null && !cell.isDuplicate()) {
+                byLabel.computeIfAbsent(
+                                CellLabel.of(cell.text(), width, measure).text(),
+                                _ -> new ArrayList<>())
+                        .add(record);
+            }
+        }
+        Map<RecordRow, String> names = new LinkedHashMap<>();
+        for (List<RecordRow> records : byLabel.values()) {
+            List<String> texts = records.stream().map(RecordText::onCell).distinct().toList();
+            if (texts.size() > 1) {
+                Map<String, String> shortened = shortener.of(texts);
+                records.forEach(each ->
+                        names.put(each, shortened.getOrDefault(RecordText.onCell(each), "")));
+            }
+        }
+        return names;
     }
 
     private static DistinctTexts shortener(double room, TextStyle style, TextMeasure measure) {

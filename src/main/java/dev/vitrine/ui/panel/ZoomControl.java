@@ -2,8 +2,8 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Fxml;
 
 import javafx.fxml.FXML;

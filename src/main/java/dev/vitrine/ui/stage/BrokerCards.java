@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Draws the brokers' cards: a frame, a header, and the replicas as rows or as glyphs.
+/// Draws the brokers' cards: a frame, a header, and the replicas as rows.
 final class BrokerCards {
     private static final double RADIUS = 12;
     private static final double SELECTED_EDGE = 2;
@@ -43,7 +43,7 @@ final class BrokerCards {
     private final List<ReplicaShape> replicaShapes = new ArrayList<>();
     private final List<CardHeader.Name> names = new ArrayList<>();
     private final CardRows rows;
-    private final CardGlyphs glyphs;
+
     private final Map<Integer, Box> cardOf = new LinkedHashMap<>();
 
     BrokerCards(
@@ -68,7 +68,7 @@ final class BrokerCards {
                         replicaShapes,
                         wanted,
                         contents);
-        this.glyphs = new CardGlyphs(drawing, palette, content, geometry, highlight, replicaShapes);
+
         place();
     }
 
@@ -79,14 +79,8 @@ final class BrokerCards {
         for (int i = 0; i < brokers.size(); i++) {
             Box card = geometry.cards().get(i);
             cardOf.put(brokers.get(i).id(), card);
-            if (!isMatrix()) {
-                rows.place(brokers.get(i), card);
-            }
+            rows.place(brokers.get(i), card);
         }
-    }
-
-    private boolean isMatrix() {
-        return geometry.level() == ZoomLevel.MATRIX;
     }
 
     @Nullable Box card(int node) {
@@ -136,15 +130,7 @@ final class BrokerCards {
         drawing.add(
                 new Shape.Plate(
                         card, RADIUS, Tint.of(ground), edge, selected ? SELECTED_EDGE : 1, dash));
-        drawing.add(
-                new DrawnElement(
-                        "broker-" + node.id(),
-                        DrawnElement.Role.BROKER,
-                        say("Broker %s", node.id()),
-                        node.state().name(),
-                        tip(node),
-                        card,
-                        new Subject.OfNode(node.id())));
+        drawing.add(element(content, node, card));
         double secondY = card.y() + geometry.header().secondY();
         CardHeader header =
                 new CardHeader(
@@ -167,21 +153,23 @@ final class BrokerCards {
                 && !content.rowsOn(node.id()).isEmpty()) {
             summary(node, card, x, secondY, ground);
         }
-        if (isMatrix()) {
-            asGlyphs(node, card, ground);
-        } else {
-            asRows(node, card, ground);
-        }
+        asRows(node, card, ground);
     }
 
-    private String tip(NodeView node) {
-        String tip = Tooltips.of(node, content);
-        String internal = internal(node);
-        return internal.isEmpty() ? tip : tip + "\n" + internal;
+    static DrawnElement element(StageContent content, NodeView node, Box card) {
+        String internal = internal(content, node);
+        return new DrawnElement(
+                "broker-" + node.id(),
+                DrawnElement.Role.BROKER,
+                say("Broker %s", node.id()),
+                node.state().name(),
+                Tooltips.of(node, content) + (internal.isEmpty() ? "" : "\n" + internal),
+                card,
+                new Subject.OfNode(node.id()));
     }
 
     private double padding() {
-        return isMatrix() ? GlyphCardLayout.PADDING : rows.padding();
+        return rows.padding();
     }
 
     /// The number of replicas on a broker, on the second line from `x` on.
@@ -205,16 +193,6 @@ final class BrokerCards {
         }
         String text = drawing.fit(words, room, TextStyle.SMALL);
         drawing.label(x, y, text, TextStyle.SMALL, mutedOn(ground), Tint.of(ground));
-    }
-
-    private void asGlyphs(NodeView node, Box card, Ink ground) {
-        if (content.rowsOn(node.id()).isEmpty()) {
-            double y = card.y() + geometry.header().height() + geometry.pitch() / 2;
-            note(card, y, emptyText(node), mutedOn(ground), ground);
-        }
-        double bottom = card.bottom() - RowCardLayout.CARD_FOOT - geometry.footHeight();
-        glyphs.draw(node, card, bottom, ground);
-        foot(node, card, bottom + geometry.footHeight() / 2, ground);
     }
 
     private void asRows(NodeView node, Box card, Ink ground) {
@@ -258,6 +236,9 @@ final class BrokerCards {
     }
 
     private String emptyText(NodeView node) {
+        if (content.opened() != null) {
+            return say("no replica of %s", content.opened());
+        }
         if (content.leftOut().hasReplicaOn(node.id(), content.snapshot())) {
             return say("only other topics");
         }
@@ -274,7 +255,7 @@ final class BrokerCards {
     /// Internal topics are one line with the number of their partitions. On a low stage only the
     /// card's tip has it.
     private void foot(NodeView node, Box card, double y, Ink ground) {
-        String words = internal(node);
+        String words = internal(content, node);
         if (words.isEmpty() || geometry.footHeight() == 0) {
             return;
         }
@@ -311,7 +292,7 @@ final class BrokerCards {
         }
     }
 
-    private String internal(NodeView node) {
+    private static String internal(StageContent content, NodeView node) {
         List<PartitionView> internal = content.internalOn(node.id());
         if (internal.isEmpty()) {
             return "";

@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.ui.stage.StageGeometry.clamp;
 
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageGeometry.Cards;
 import dev.vitrine.ui.stage.StageGeometry.Header;
 import dev.vitrine.ui.stage.StageGeometry.Load;
@@ -89,6 +90,6 @@ record CardColumn(double header, double gap, double foot, double cellMin) {
             y = cards.getLast().bottom() + between;
         }
         return new Cards(
-                List.copyOf(cards), Header.ofOneLine(header), pitch, 1, load.rows(), footRow(load));
+                List.copyOf(cards), Header.ofOneLine(header), pitch, load.rows(), footRow(load));
     }
 }

@@ -54,6 +54,9 @@ final class CardHeader {
     /// From this width on, a card in a lesson has a larger name and role.
     private static final double LARGE_FROM = 460;
 
+    /// A narrower column has one button, on its second line.
+    private static final double NARROW_COLUMN = 172;
+
     private static final Set<NodeState> BAD =
             EnumSet.of(
                     NodeState.KILLED,
@@ -69,6 +72,7 @@ final class CardHeader {
     private final Tint on;
     private final double firstY;
     private final double secondY;
+    private final boolean isColumn;
     private final Name name;
 
     /// A broker's name and the status light before it. They move with the card.
@@ -87,6 +91,9 @@ final class CardHeader {
     private double y;
     private double limit;
 
+    /// Where the second line ends.
+    private double secondLimit;
+
     /// @param firstY the middle of the name's line
     /// @param secondY that of the line below; NaN for none
     CardHeader(
@@ -98,6 +105,34 @@ final class CardHeader {
             Tint on,
             double firstY,
             double secondY) {
+        this(drawing, content, node, card, padding, on, firstY, secondY, false);
+    }
+
+    /// The heading of a broker's column in the grid. There the rows show roles, and a frame the
+    /// rack.
+    static CardHeader ofColumn(
+            DrawingBuilder drawing,
+            StageContent content,
+            NodeView node,
+            Box column,
+            Tint on,
+            double firstY,
+            double secondY) {
+        double padding = Math.clamp(Math.floor(column.width() / 16), 4, 12);
+        return new CardHeader(drawing, content, node, column, padding, on, firstY, secondY, true);
+    }
+
+    private CardHeader(
+            DrawingBuilder drawing,
+            StageContent content,
+            NodeView node,
+            Box card,
+            double padding,
+            Tint on,
+            double firstY,
+            double secondY,
+            boolean isColumn) {
+        this.isColumn = isColumn;
         this.drawing = drawing;
         this.content = content;
         this.node = node;
@@ -119,6 +154,9 @@ final class CardHeader {
         double lightX = card.x() + padding + 4;
         String words = say(node.broker() ? "Broker %s" : "Controller %s", node.id());
         TextStyle style = isLarge() ? TextStyle.DISPLAY : TextStyle.TITLE;
+        if (isNarrow() && lightX + 13 + drawing.width(words, style) > card.right() - padding) {
+            words = Integer.toString(node.id());
+        }
         return new Name(
                 drawing.line(lightX + 13, firstY, words, style, Tint.of(Ink.TEXT), on),
                 new Shape.Dot(
@@ -128,6 +166,10 @@ final class CardHeader {
                         Tint.of(light),
                         Tint.mix(light, 0.22, on.ink()),
                         HALO));
+    }
+
+    private boolean isNarrow() {
+        return isColumn && card.width() < NARROW_COLUMN;
     }
 
     private boolean isLarge() {
@@ -141,7 +183,8 @@ final class CardHeader {
     /// @return where the free room of the second line starts
     double draw() {
         y = firstY;
-        limit = buttons(y) - GAP;
+        limit = isNarrow() ? card.right() - padding : buttons(y) - GAP;
+        secondLimit = isNarrow() ? buttons(secondY) - GAP / 2 : card.right() - padding;
         drawing.add(name.label());
         x = name.label().box().right() + NAME_GAP;
         role();
@@ -165,7 +208,8 @@ final class CardHeader {
         boolean sound = faults(faults, lagging || fenced ? GAP + width(say(LAG)) : 0);
         if (!said) {
             boolean paused = node.state() == NodeState.PAUSED;
-            sign(paused ? Shape.Glyph.BARS : Shape.Glyph.SQUARE, "state-", node.state().name());
+            Shape.Glyph other = node.isUp() ? Shape.Glyph.SQUARE : Shape.Glyph.CROSS;
+            sign(paused ? Shape.Glyph.BARS : other, "state-", node.state().name());
         } else if (fenced && !hasRoom(LOCK_BADGE)) {
             sign(Shape.Glyph.LOCK, "fenced-", "FENCED");
         } else if (lagging && !hasRoom(width(say(LAG)))) {
@@ -183,9 +227,9 @@ final class CardHeader {
                 badge("lagging-", text, "LAGGING", Ink.WARNING_TEXT, on, edge);
             }
         }
-        if (options().isLesson()) {
+        if (!isColumn && options().isLesson()) {
             pill(pills.rack());
-        } else if (!node.rack().isEmpty() && options().explains(Term.RACK)) {
+        } else if (!isColumn && !node.rack().isEmpty() && options().explains(Term.RACK)) {
             framed(node.rack(), TextStyle.SMALL, "rack");
         }
         if (node.brokerPort() > 0 && options().explains(Term.PORT)) {
@@ -217,7 +261,7 @@ final class CardHeader {
     /// The role of the only partition.
     private void role() {
         List<PartitionView> here = content.rowsOn(node.id());
-        if (!content.isNamedInHeader() || here.isEmpty()) {
+        if (isColumn || !content.isNamedInHeader() || here.isEmpty()) {
             return;
         }
         if (!node.isUp() && here.getFirst().leader() != node.id()) {
@@ -234,8 +278,18 @@ final class CardHeader {
     private void sign(Shape.Glyph glyph, String prefix, String state) {
         Shape.Dot light = name.light();
         Box box = new Box(light.x() - SIGN / 2, light.y() - SIGN / 2, SIGN, SIGN);
-        drawing.add(new Shape.Icon(glyph, box, Tint.of(Ink.WARNING_TEXT)));
+        drawing.add(
+                new Shape.Icon(
+                        glyph, box, Tint.of(node.isUp() ? Ink.WARNING_TEXT : Ink.DANGER_TEXT)));
         element(prefix, state, state, box);
+        if (glyph == Shape.Glyph.CROSS) {
+            Subject broker = new Subject.OfNode(node.id());
+            drawing.sign(
+                    "sign-state-" + node.id(),
+                    state,
+                    box,
+                    SignMeaning.of(Sign.STATE, Ink.DANGER_TEXT, broker));
+        }
     }
 
     /// Whether a badge fits, on this line or the next.
@@ -243,7 +297,7 @@ final class CardHeader {
         if (x + width > limit && y == firstY && !Double.isNaN(secondY)) {
             x = card.x() + padding;
             y = secondY;
-            limit = card.right() - padding;
+            limit = secondLimit;
         }
         return x + width <= limit;
     }
@@ -268,10 +322,10 @@ final class CardHeader {
             text = NodeStateText.capitals(node.state());
         }
         if (!hasRoom(width(text) + least)) {
-            if (node.isUp()) {
+            text = say("DOWN");
+            if (node.isUp() || (isColumn && !hasRoom(width(text)))) {
                 return false;
             }
-            text = say("DOWN");
         }
         Tint fill = bad ? Tint.mix(Ink.DANGER, 0.1, on.ink()) : on;
         Box box = badge("state-", text, node.state().name(), ink, fill, edge);
@@ -411,6 +465,14 @@ final class CardHeader {
     /// @return the left end of the buttons
     private double buttons(double y) {
         List<Button> buttons = buttons();
+        if (isNarrow()) {
+            buttons =
+                    List.of(
+                            buttons.get(
+                                    node.state() == NodeState.PAUSED && !options().isLesson()
+                                            ? 1
+                                            : 0));
+        }
         double pitch = buttonSize() + BUTTON_GAP;
         double left = card.right() - padding + 3 - buttons.size() * pitch + BUTTON_GAP;
         double x = left;
@@ -422,7 +484,7 @@ final class CardHeader {
     }
 
     private double buttonSize() {
-        return options().isLesson() ? LESSON_BUTTON : BUTTON;
+        return options().isLesson() && !isNarrow() ? LESSON_BUTTON : BUTTON;
     }
 
     private List<Button> buttons() {

@@ -12,6 +12,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.ReplicaRole;
@@ -26,9 +27,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Draws the rows of the brokers' cards: partition, role, log, log end offset. The log is a bar at
-/// [ZoomLevel#ROWS] and squares at [ZoomLevel#LANES]. [RecordRows] draws those at
-/// [ZoomLevel#RECORDS].
+/// Draws the rows of the brokers' cards: partition, role, log, log end offset. The log has squares
+/// at [ZoomLevel#LANES]. [RecordRows] draws those at [ZoomLevel#RECORDS].
 ///
 /// Rows keep their order as long as all fit. Otherwise the unhealthy ones come first.
 final class CardRows {
@@ -170,16 +170,20 @@ final class CardRows {
                 log(node, partition, log, card, y, on, signs);
             }
         }
-        drawing.add(
-                below,
-                new DrawnElement(
-                        ReplicaShape.elementId(node, partition),
-                        DrawnElement.Role.REPLICA,
-                        id + " " + signs,
-                        role.name(),
-                        Tooltips.of(node, partition, role, signs),
-                        band,
-                        subject));
+        drawing.add(below, element(node, partition, signs, band));
+    }
+
+    static DrawnElement element(NodeView node, PartitionView partition, Signs signs, Box box) {
+        TopicPartition id = partition.id();
+        ReplicaRole role = ReplicaRole.of(node, partition);
+        return new DrawnElement(
+                ReplicaShape.elementId(node, partition),
+                DrawnElement.Role.REPLICA,
+                id + " " + signs,
+                role.name(),
+                Tooltips.of(node, partition, role, signs),
+                box,
+                new Subject.OfReplica(id.topic(), id.partition(), node.id()));
     }
 
     /// The box of the row whose cells have their middle at `y`.
@@ -234,9 +238,9 @@ final class CardRows {
                         Math.round(y - measures.cellHeight() / 2),
                         measures.laneWidth(card.width()),
                         measures.cellHeight());
-        boolean asBar = geometry.level() == ZoomLevel.ROWS;
-        double pitch = asBar ? measures.barPitch(card.width()) : measures.cellPitch();
-        int columns = asBar ? RowMeasures.BAR_RECORDS : measures.cells(card.width());
+
+        double pitch = measures.cellPitch();
+        int columns = measures.cells(card.width());
         StageLogs.Room room = new StageLogs.Room(box, pitch, columns, on);
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
         LogSigns.draw(content, partition, drawn, band(card, y));

@@ -100,7 +100,9 @@ record ClientCard(
         Tint ground = plate(drawing, box, client.isLit(highlight));
         Subject subject = new Subject.OfClient(client.name());
         Ink ink = ClientColours.ink(client);
-        drawing.add(element(box).with(new SignMeaning(null, List.of(subject), null, ink)));
+        drawing.add(
+                element(client, options, plainTip(), box)
+                        .with(new SignMeaning(null, List.of(subject), null, ink)));
         double padding = isRow() ? ROW_PADDING : PADDING;
         double top = box.y() + air(detail);
         Box line = new Box(box.x() + padding, top, box.width() - 2 * padding, NAME);
@@ -182,12 +184,17 @@ record ClientCard(
 
     /// With the internals it is the exact client id, as in the views and in a terminal.
     private String name() {
+        return name(client, options);
+    }
+
+    static String name(StageClient client, StageOptions options) {
         return options.showsInternals() ? client.name() : TurnControl.nameOf(client.name());
     }
 
     /// With the internals a click on a member selects the member, which is more exact than its
     /// client id.
-    private DrawnElement element(Box box) {
+    static DrawnElement element(
+            StageClient client, StageOptions options, String plainTip, Box box) {
         GroupView group = client.group();
         MemberView member = client.member();
         ClientView view = client.view();
@@ -195,7 +202,7 @@ record ClientCard(
             return new DrawnElement(
                     "member-" + member.memberId(),
                     DrawnElement.Role.MEMBER,
-                    name(),
+                    name(client, options),
                     member.assignment().isEmpty() ? "IDLE" : "OWNS",
                     Tooltips.of(group, member, client.lags())
                             + (view == null || view.inApp() ? "" : "\n" + Tooltips.of(view)),
@@ -205,9 +212,9 @@ record ClientCard(
         return new DrawnElement(
                 "client-" + client.name(),
                 DrawnElement.Role.CLIENT,
-                name(),
+                name(client, options),
                 client.isHere() ? "HERE" : "GONE",
-                options.showsInternals() && view != null ? Tooltips.of(view) : plainTip(),
+                options.showsInternals() && view != null ? Tooltips.of(view) : plainTip,
                 box,
                 new Subject.OfClient(client.name()));
     }

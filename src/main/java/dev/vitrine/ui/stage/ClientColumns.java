@@ -73,10 +73,15 @@ final class ClientColumns {
 
     /// @return where the cards are
     ClientPlaces draw(StageGeometry geometry) {
-        Box left = column(geometry.clients());
+        drawProducers(geometry.clients());
         Box right = column(geometry.groups());
-        draw(left, producers(left), "hidden-producers");
         draw(right, consumers(right), "hidden-consumers");
+        return places;
+    }
+
+    ClientPlaces drawProducers(Box whole) {
+        Box left = column(whole);
+        draw(left, producers(left), "hidden-producers");
         return places;
     }
 
@@ -89,7 +94,9 @@ final class ClientColumns {
     private List<ColumnItem> producers(Box column) {
         List<StageClient> clients = StageClient.left(content);
         double width = column.width();
-        for (int notes = options.showsInternals() ? 0 : 1; notes >= 0; notes--) {
+        for (int notes = options.showsInternals() || content.isGrid() ? 0 : 1;
+                notes >= 0;
+                notes--) {
             List<ColumnItem> full = producers(clients, ClientDetail.FULL, notes, width);
             if (needed(full) <= column.height() || (full.size() == 1 && notes == 0)) {
                 return full;
@@ -210,10 +217,7 @@ final class ClientColumns {
     private void addOutlines(List<ColumnItem> items, boolean produces) {
         items.addAll(ClientOutline.of(content, summary.controls(), produces));
         if (items.isEmpty() && options.showsInternals()) {
-            String words = say(produces ? "no producer yet" : "no consumer yet");
-            StageButton add =
-                    produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
-            items.add(new ColumnItem.Empty(words, content.isExplored() ? add : null));
+            items.add(ColumnItem.Empty.of(content, produces));
         }
     }
 
@@ -232,23 +236,40 @@ final class ClientColumns {
             item.draw(drawing, box, highlight, places);
         }
         if (shown.size() < items.size()) {
-            String more = "+ " + say("%s more", NumberFormats.grouped(items.size() - shown.size()));
-            Tint ground = Tint.of(Ink.STAGE);
-            double y = column.bottom() + 8;
-            Ink ink = content.isExplored() ? Ink.ACCENT : Ink.MUTED;
-            double end = drawing.label(column.x(), y, more, TextStyle.SMALL, ink, ground);
-            if (content.isExplored()) {
-                List<StageButton.Hidden> hidden =
-                        items.stream()
-                                .filter(item -> !shown.contains(item))
-                                .flatMap(ClientColumns::named)
-                                .toList();
-                Box box = new Box(column.x(), y - 8, end - column.x(), 16);
-                String tip = say("Choose one of those that have no room");
-                drawing.add(
-                        new DrawnElement(moreId, DrawnElement.Role.BUTTON, more, "", tip, box)
-                                .with(new StageButton.More(hidden)));
-            }
+            List<StageButton.Hidden> hidden =
+                    items.stream()
+                            .filter(item -> !shown.contains(item))
+                            .flatMap(ClientColumns::named)
+                            .toList();
+            more(
+                    drawing,
+                    content,
+                    moreId,
+                    items.size() - shown.size(),
+                    hidden,
+                    column.x(),
+                    column.bottom() + 8);
+        }
+    }
+
+    /// Counts the clients and groups that have no room. In free play it is a button for their list.
+    static void more(
+            DrawingBuilder drawing,
+            StageContent content,
+            String id,
+            int count,
+            List<StageButton.Hidden> hidden,
+            double x,
+            double y) {
+        String more = "+ " + say("%s more", NumberFormats.grouped(count));
+        Ink ink = content.isExplored() ? Ink.ACCENT : Ink.MUTED;
+        double end = drawing.label(x, y, more, TextStyle.SMALL, ink, Tint.of(Ink.STAGE));
+        if (content.isExplored()) {
+            Box box = new Box(x, y - 8, end - x, 16);
+            String tip = say("Choose one of those that have no room");
+            drawing.add(
+                    new DrawnElement(id, DrawnElement.Role.BUTTON, more, "", tip, box)
+                            .with(new StageButton.More(hidden)));
         }
     }
 

@@ -14,6 +14,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.sign.Note;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.workload.ConsumerPlan.Commit;
 import dev.vitrine.workload.GroupPosition;
@@ -135,5 +136,14 @@ enum ClientState {
     CardBadge pill(String client) {
         SignMeaning meaning = SignMeaning.of(Sign.STATE, ink, new Subject.OfClient(client));
         return CardBadge.pill("state-client-" + client, say(word), isFilled, meaning);
+    }
+
+    Note note(GridNotes notes, String client) {
+        SignMeaning meaning = SignMeaning.of(Sign.STATE, ink, new Subject.OfClient(client));
+        return notes.note(
+                "state-client-" + client,
+                isFilled ? Note.Look.FILLED_PILL : Note.Look.PILL,
+                meaning,
+                say(word));
     }
 }

@@ -33,6 +33,13 @@ sealed interface ColumnItem
         /// From the middle to each of the two lines of a button.
         private static final double LINE = 9;
 
+        static Empty of(StageContent content, boolean produces) {
+            String words = say(produces ? "no producer yet" : "no consumer yet");
+            StageButton add =
+                    produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
+            return new Empty(words, content.isExplored() ? add : null);
+        }
+
         @Override
         public double height() {
             return HEIGHT;

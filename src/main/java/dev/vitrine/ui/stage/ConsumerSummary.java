@@ -305,7 +305,7 @@ record ConsumerSummary(StageContent content, StageClient consumer, @Nullable Cli
     /// The records of its topics that consumers can read: those before the high watermarks.
     private long stored() {
         long records = 0;
-        for (TopicView topic : content.topics()) {
+        for (TopicView topic : content.snapshot().topics()) {
             if (consumer.topics().contains(topic.name())) {
                 for (PartitionView partition : topic.partitions()) {
                     ReplicaView log = partition.log(partition.leader());

@@ -47,20 +47,22 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
 
     /// @param pointedOut the elements of [Rings]
     /// @param elements all those of the cards
+    /// @param cards those whose rows are `pitch` high; none in the grid
     static Dimming of(
             List<DrawnElement> pointedOut,
             List<DrawnElement> elements,
             StageContent content,
-            StageGeometry geometry) {
+            List<Box> cards,
+            double pitch) {
         List<Box> bright = new ArrayList<>();
         List<Shape> grounds = new ArrayList<>();
         for (DrawnElement ring : pointedOut) {
             Box box = ring.bounds();
-            for (int i = 0; i < geometry.cards().size(); i++) {
-                Box card = geometry.cards().get(i);
+            for (int i = 0; i < cards.size(); i++) {
+                Box card = cards.get(i);
                 boolean isRow = card.contains(box.centreX(), box.centreY()) && !box.contains(card);
                 int rows = content.rowsOn(content.brokers().get(i).id()).size();
-                if (isRow && box.height() > (rows - 0.5) * geometry.pitch()) {
+                if (isRow && box.height() > (rows - 0.5) * pitch) {
                     // The step speaks of all rows, so the header belongs to them.
                     box = card.inset(-REACH / 2);
                 } else if (isRow) {
@@ -76,17 +78,17 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
                     .filter(Pulsing::isOfTurn)
                     .map(DrawnElement::bounds)
                     .forEach(bright::add);
-            elements.stream().flatMap(each -> betweenCards(each, geometry)).forEach(bright::add);
+            elements.stream().flatMap(each -> betweenCards(each, cards)).forEach(bright::add);
         }
         return new Dimming(bright, grounds);
     }
 
     /// The signs between the cards reach into them. If they were dimmed, a bright card would cover
     /// a part of their words.
-    private static Stream<Box> betweenCards(DrawnElement element, StageGeometry geometry) {
+    private static Stream<Box> betweenCards(DrawnElement element, List<Box> cards) {
         Sign sign = element.value() instanceof SignMeaning meaning ? meaning.sign() : null;
         Box box = element.bounds();
-        if (sign == null || geometry.cards().stream().anyMatch(card -> card.contains(box))) {
+        if (sign == null || cards.stream().anyMatch(card -> card.contains(box))) {
             return Stream.empty();
         }
         if (sign == Sign.ISR) {

@@ -13,6 +13,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.text.Texts;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.log.Truncation;
 import dev.vitrine.ui.theme.Palette;
 

@@ -32,7 +32,7 @@ final class ExchangeLanes {
         List<Placed> lanes = new ArrayList<>();
         double left = geometry.clients().right();
         double right = geometry.brokers().x();
-        for (Exchange each : geometry.hasTrunks() ? List.<Exchange>of() : Exchange.of(content)) {
+        for (Exchange each : Exchange.of(content)) {
             Box card = brokers.card(each.node());
             Box own = places.left(each.producer().name());
             if (card != null && own != null) {

@@ -1,12 +1,10 @@
 package dev.vitrine.ui.stage;
 
-import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
-import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
@@ -82,7 +80,7 @@ record GroupFrame(
     public void draw(DrawingBuilder drawing, Box whole, Highlight highlight, ClientPlaces places) {
         Box box = new Box(whole.x(), whole.y(), whole.width(), frameHeight(ClientCard::height));
         String name = head.name();
-        GroupView group = head.group();
+
         Subject subject = new Subject.OfGroup(name);
         boolean isCounted = cards.size() + former.size() < clients.size();
         boolean selected =
@@ -90,16 +88,7 @@ record GroupFrame(
                         || (isCounted && clients.stream().anyMatch(each -> each.isLit(highlight)));
         places.addGroup(name, box);
         drawing.add(plate(box, selected));
-        drawing.add(
-                new DrawnElement(
-                                "group-" + name,
-                                DrawnElement.Role.GROUP,
-                                name,
-                                group == null ? "" : group.state().toString(),
-                                head.tip(),
-                                whole,
-                                subject)
-                        .with(new SignMeaning(null, List.of(subject), null, head.ink())));
+        drawing.add(head.element(whole));
         Box lastLine = drawHead(drawing, box);
         if (isCounted) {
             String count = lines.getLast().text();

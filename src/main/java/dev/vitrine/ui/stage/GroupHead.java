@@ -10,7 +10,9 @@ import dev.vitrine.projection.snapshot.GroupProtocol;
 import dev.vitrine.projection.snapshot.GroupState;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.model.LagText;
@@ -139,6 +141,19 @@ record GroupHead(String name, @Nullable GroupView group, Ink ink, StageContent c
 
     private boolean isBesideShareGroup() {
         return options().isLesson() && content.groups().stream().anyMatch(GroupView::isShared);
+    }
+
+    DrawnElement element(Box frame) {
+        Subject subject = new Subject.OfGroup(name);
+        return new DrawnElement(
+                        "group-" + name,
+                        DrawnElement.Role.GROUP,
+                        name,
+                        group == null ? "" : group.state().toString(),
+                        tip(),
+                        frame,
+                        subject)
+                .with(new SignMeaning(null, List.of(subject), null, ink));
     }
 
     String tip() {

@@ -128,8 +128,8 @@ record HeldFrames(
     }
 
     /// Whether [LineSigns] shows what happens to a frame.
-    private boolean hasSign(Held frame, StageOptions options) {
-        return !options.showsInternals() && !frame.client().isEmpty() && !geometry.hasTrunks();
+    private static boolean hasSign(Held frame, StageOptions options) {
+        return !options.showsInternals() && !frame.client().isEmpty();
     }
 
     /// A lesson stops the time while the student reads. That is no fault, and has no sign.
@@ -146,6 +146,65 @@ record HeldFrames(
                 .filter(Objects::nonNull)
                 .anyMatch(
                         it -> holds.isHeld(it.apiKey(), it.asker(), it.asked(), it.toController()));
+    }
+
+    /// Counts the waiting frames on the top edge of each node's card.
+    ///
+    /// @param cards one for each node
+    static void countAt(
+            DrawingBuilder drawing, FrameTraffic traffic, List<NodeView> nodes, List<Box> cards) {
+        for (int i = 0; i < nodes.size(); i++) {
+            int node = nodes.get(i).id();
+            List<Held> frames =
+                    traffic.waiting().stream().filter(each -> each.node() == node).toList();
+            if (!frames.isEmpty()) {
+                Box card = cards.get(i);
+                String whole = say("%s waiting", messages(frames.size()));
+                boolean fits = drawing.badgeWidth(whole, TextStyle.SMALL_STRONG) <= card.width();
+                String words = fits ? whole : Integer.toString(frames.size());
+                double width = drawing.badgeWidth(words, TextStyle.SMALL_STRONG);
+                Box box =
+                        new Box(
+                                Math.round(card.centreX() - width / 2),
+                                card.y() - COUNT_HEIGHT + LABEL_AIR,
+                                width,
+                                COUNT_HEIGHT);
+                badge(drawing, box, "frames-at-" + node, words, frames);
+            }
+        }
+    }
+
+    private static void badge(
+            DrawingBuilder drawing, Box box, String id, String words, List<Held> frames) {
+        drawing.badge(
+                box.x(),
+                box.centreY(),
+                COUNT_HEIGHT,
+                words,
+                TextStyle.SMALL_STRONG,
+                Ink.WARNING_TEXT,
+                ON,
+                Tint.of(Ink.WARNING),
+                Shape.Dash.SOLID);
+        drawing.add(
+                new DrawnElement(
+                        id,
+                        DrawnElement.Role.NOTE,
+                        words,
+                        "WAITING",
+                        listed(frames),
+                        box,
+                        new Subject.OfFrame(frames.getFirst().frame())));
+    }
+
+    private static String listed(List<Held> frames) {
+        String first =
+                frames.stream()
+                        .limit(LISTED_MAX)
+                        .map(FrameText::line)
+                        .collect(Collectors.joining("\n"));
+        int more = frames.size() - LISTED_MAX;
+        return first + (more > 0 ? "\n" + say("and %s more", more) : "");
     }
 
     /// A single drawing.
@@ -438,36 +497,8 @@ record HeldFrames(
         }
 
         private void count(Box box, String id, String words, List<Held> frames) {
-            drawing.badge(
-                    box.x(),
-                    box.centreY(),
-                    COUNT_HEIGHT,
-                    words,
-                    TextStyle.SMALL_STRONG,
-                    Ink.WARNING_TEXT,
-                    ON,
-                    Tint.of(Ink.WARNING),
-                    Shape.Dash.SOLID);
+            badge(drawing, box, id, words, frames);
             taken.add(box);
-            drawing.add(
-                    new DrawnElement(
-                            id,
-                            DrawnElement.Role.NOTE,
-                            words,
-                            "WAITING",
-                            listed(frames),
-                            box,
-                            new Subject.OfFrame(frames.getFirst().frame())));
-        }
-
-        private static String listed(List<Held> frames) {
-            String first =
-                    frames.stream()
-                            .limit(LISTED_MAX)
-                            .map(FrameText::line)
-                            .collect(Collectors.joining("\n"));
-            int more = frames.size() - LISTED_MAX;
-            return first + (more > 0 ? "\n" + say("and %s more", more) : "");
         }
 
         /// Frames without a wire, counted at a card.
@@ -481,14 +512,17 @@ record HeldFrames(
                     isLesson
                             ? say("%s waiting in the network", frames.size())
                             : say("%s waiting", messages(frames.size()));
-            if (drawing.badgeWidth(words, TextStyle.SMALL_STRONG) > card.width() - BUTTONS) {
+            // The words of the in-sync frame stand on the left half of the same edge.
+            double room = card.width() / 2 - BUTTONS - SPACING;
+            boolean isTight = drawing.badgeWidth(words, TextStyle.SMALL_STRONG) > room;
+            if (isTight) {
                 words = say("%s waiting", frames.size());
             }
             double width = drawing.badgeWidth(words, TextStyle.SMALL_STRONG);
-            double y = card.y() - 1;
+            double y = card.y() - (isTight ? LABEL_AIR : 1);
             Box box =
                     new Box(
-                            Math.round(card.right() - width - BUTTONS),
+                            Math.round(card.right() - width - (isTight ? 0 : BUTTONS)),
                             Math.round(y - COUNT_HEIGHT / 2),
                             width,
                             COUNT_HEIGHT);

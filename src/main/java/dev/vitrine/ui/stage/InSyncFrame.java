@@ -52,7 +52,7 @@ final class InSyncFrame {
             StageContent content,
             StageGeometry geometry,
             BrokerCards brokers) {
-        if (content.options().explains(Term.ISR) && geometry.level() != ZoomLevel.MATRIX) {
+        if (content.options().explains(Term.ISR)) {
             Replication.ofOnly(content)
                     .ifPresent(only -> new InSyncFrame(only, geometry, brokers).draw(below, above));
         }

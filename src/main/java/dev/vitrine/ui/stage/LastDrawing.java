@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.ui.draw.DrawingInput;
+import dev.vitrine.ui.grid.ZoomLevel;
 
 import org.jspecify.annotations.Nullable;
 

@@ -30,6 +30,19 @@ import java.util.stream.Stream;
 record LeftOut(List<String> topics, Set<String> clients) {
     static final LeftOut NOTHING = new LeftOut(List.of(), Set.of());
 
+    /// All other topics, and the clients that use only those.
+    static LeftOut besides(String topic, Snapshot snapshot) {
+        Set<String> clients = new HashSet<>();
+        for (ClientView client : snapshot.clients()) {
+            Set<String> used = topicsOf(client, snapshot);
+            if (!used.isEmpty() && !used.contains(topic)) {
+                clients.add(client.name());
+            }
+        }
+        return new LeftOut(
+                usersTopics(snapshot).filter(each -> !each.equals(topic)).toList(), clients);
+    }
+
     static LeftOut of(StepNeeds needs, StageOptions options, Snapshot snapshot) {
         Set<Subject> now = new HashSet<>(needs.now());
         options.turn().forEach(action -> now.addAll(StepNeeds.things(action)));

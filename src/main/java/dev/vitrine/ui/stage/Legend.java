@@ -3,7 +3,6 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
 
-import dev.vitrine.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.Shape;
@@ -14,17 +13,16 @@ import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Tint;
 
-import java.util.ArrayList;
 import java.util.List;
 
-/// One line below the brokers that explains cells or glyphs. Entries that do not fit are left out
-/// from the end; leader and follower stay longest.
+/// One line below the brokers that explains the cells. Entries that do not fit are left out from
+/// the end; leader and follower stay longest.
 record Legend(DrawingBuilder drawing, Palette palette, Box box) {
     private static final double CELL_WIDTH = 10;
     private static final double CELL_HEIGHT = 13;
     private static final double GAP = 16;
     private static final double TEXT_GAP = 6;
-    private static final double DOT = 2.6;
+
     private static final double WATERMARK = 2;
 
     /// Leader and follower: the first two entries.
@@ -39,7 +37,7 @@ record Legend(DrawingBuilder drawing, Palette palette, Box box) {
         }
     }
 
-    /// Explains rows of cells and bars.
+    /// Explains rows of cells.
     void ofLogs() {
         List<Entry> entries =
                 List.of(
@@ -60,27 +58,14 @@ record Legend(DrawingBuilder drawing, Palette palette, Box box) {
         text(x + WATERMARK + TEXT_GAP, y, say(WATERMARK_WORDS));
     }
 
-    /// Explains glyphs, and the colours of the topics.
-    void ofGlyphs(List<TopicView> topics) {
-        List<Entry> entries = new ArrayList<>();
-        entries.add(Entry.of(Shape.Look.SOLID, 1, say(Signs.LEADS)));
-        entries.add(Entry.of(Shape.Look.SOLID, palette.paleShare(), say(Signs.FOLLOWS)));
-        entries.add(new Entry(Shape.Look.HATCHED, Tint.of(Ink.DANGER), say(Signs.OUT_OF_SYNC)));
-        entries.add(Entry.of(Shape.Look.LOST, 1, say(Signs.OFFLINE)));
-        for (TopicView topic : topics) {
-            Tint hue = Tint.of(Ink.hue(topic.ordinal()));
-            entries.add(new Entry(Shape.Look.SOLID, hue, topic.name()));
-        }
-        double last = 2 * DOT + TEXT_GAP + width(say(Signs.PREFERRED));
-        List<Entry> fitting = fitting(entries, last);
-        if (fitting.size() < FIRST) {
-            draw(fitting(entries, -GAP), -GAP, CELL_WIDTH);
-            return;
-        }
-        double x = draw(fitting, last, CELL_WIDTH);
-        double y = box.centreY();
-        drawing.add(new Shape.Dot(x + DOT, y, DOT, Tint.of(Ink.ACCENT), ON, DOT));
-        text(x + 2 * DOT + TEXT_GAP, y, say(Signs.PREFERRED));
+    /// Explains the cells of low rows.
+    void ofReplicas() {
+        List<Entry> entries =
+                List.of(
+                        Entry.of(Shape.Look.SOLID, 1, say(Signs.LEADS)),
+                        Entry.of(Shape.Look.SOLID, palette.paleShare(), say(Signs.FOLLOWS)),
+                        new Entry(Shape.Look.OPEN, Tint.of(Ink.WARNING), say(Signs.OUT_OF_SYNC)));
+        draw(fitting(entries, -GAP), -GAP, CELL_HEIGHT);
     }
 
     /// @param last width of the last entry; negative to omit it and its gap

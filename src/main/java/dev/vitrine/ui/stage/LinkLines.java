@@ -10,7 +10,9 @@ import dev.vitrine.projection.snapshot.Snapshot.Message;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Route;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -25,7 +27,7 @@ import java.util.function.Predicate;
 
 /// Draws the connections between clients and brokers as curves: one for each partition that a
 /// client uses, or with the internals one for the requests that it really sends.
-final class LinkLines {
+final class LinkLines implements Routes {
     /// Coloured wires between a client and a broker; for more partitions there is one grey wire.
     private static final int PARTITIONS_MAX = 3;
 
@@ -103,10 +105,7 @@ final class LinkLines {
             useWires();
             return;
         }
-        if (geometry.hasTrunks()) {
-            new BundledLinks(content, geometry, places, drawing).draw();
-            return;
-        }
+
         for (ClientView client : content.left()) {
             Box box = places.left(client.name());
             if (box != null) {
@@ -240,7 +239,8 @@ final class LinkLines {
         return wires.keySet().stream().filter(wanted).map(wires::get).toList();
     }
 
-    boolean hasNamedCells() {
+    @Override
+    public boolean hasNamedCells() {
         return geometry.level() == ZoomLevel.RECORDS || RowMeasures.hasNames(content, geometry);
     }
 
@@ -340,13 +340,23 @@ final class LinkLines {
     /// These wires come and go with the requests. They end at the middle of the client's card, so
     /// that a new one does not move the others.
     private void requestWires(
-            String client, Link link, boolean writes, List<TopicPartition> ids, Box box, Box card) {
+            String client,
+            Link link,
+            boolean writes,
+            List<TopicPartition> used,
+            Box box,
+            Box card) {
+        TopicPartition opened = content.opened();
+        if (opened != null && !used.contains(opened)) {
+            return;
+        }
+        List<TopicPartition> ids = opened == null ? used : List.of(opened);
         if (content.snapshot().rights().denials().containsKey(client)
                 && ids.stream()
                         .allMatch(id -> RefusedLines.replaces(content, client, id.topic()))) {
             return;
         }
-        double width = width(link.requestsPerSecond(), WIDTH_MAX);
+        double width = width(link.requestsPerSecond());
         if (ids.isEmpty() || ids.size() > PARTITIONS_MAX) {
             boolean isBusy = !ids.isEmpty() || link.requestsPerSecond() > 0;
             Tint grey = Tint.mix(Ink.FAINT, isBusy ? 0.7 : 0.4, Ink.STAGE);
@@ -405,18 +415,28 @@ final class LinkLines {
     }
 
     /// Grows with the logarithm of the request rate.
-    static double width(int requestsPerSecond, double most) {
+    private static double width(int requestsPerSecond) {
         double decades = Math.log10(1 + requestsPerSecond / 10.0);
         double width = WIDTH * (1 + decades / 2);
-        return Math.min(most, Math.round(width / WIDTH_STEP) * WIDTH_STEP);
+        return Math.min(WIDTH_MAX, Math.round(width / WIDTH_STEP) * WIDTH_STEP);
     }
 
-    /// The wire for the records of a partition; null for none.
-    ///
-    /// @param writes whether the client writes them
-    Shape.@Nullable Wire wireOf(String client, int node, boolean writes, TopicPartition id) {
+    @Override
+    public @Nullable Route ofRecords(String client, int node, boolean writes, TopicPartition id) {
         Shape.Wire own = wires.get(new Key(client, node, writes, id));
-        return own == null ? between(client, node, writes) : own;
+        Shape.Wire wire = own == null ? between(client, node, writes) : own;
+        return wire == null ? null : Route.of(wire);
+    }
+
+    @Override
+    public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
+        return null;
+    }
+
+    @Override
+    public @Nullable Route ofRequest(Message message) {
+        Shape.Wire wire = wireOf(message);
+        return wire == null ? null : Route.of(wire);
     }
 
     /// The path between a client and a broker, from left to right; null when one of them is not on
@@ -440,7 +460,7 @@ final class LinkLines {
         Box card = brokers.card(node);
         Box left = atLeft ? places.left(client) : null;
         Box box = left == null ? rightBox(client) : left;
-        if (geometry.hasTrunks() || card == null || box == null) {
+        if (card == null || box == null) {
             return null;
         }
         Stroke stroke = new Stroke(WIDTH, Tint.mix(Ink.FAINT, 0.7, Ink.STAGE), Shape.Dash.DOTTED);
@@ -471,7 +491,8 @@ final class LinkLines {
         return places.left(client) != null && !(reads && rightBox(client) != null);
     }
 
-    boolean isFromLeft(Message message) {
+    @Override
+    public boolean isFromLeft(Message message) {
         return isAtLeft(message.from(), message.api());
     }
 

@@ -60,12 +60,12 @@ record MajorityFrame(DrawingBuilder drawing, StageContent content, Highlight hig
         return options.references().stream().anyMatch(each -> each.subjects().contains(subject));
     }
 
-    void draw(StageGeometry geometry) {
+    void draw(ControllerStrip strip) {
         List<NodeView> controllers = content.controllers();
         if (controllers.isEmpty()) {
             return;
         }
-        ControllerStrip strip = ControllerStrip.of(geometry, controllers.size());
+
         frame(strip.frame());
         for (int i = 0; i < controllers.size(); i++) {
             card(controllers.get(i), strip.card(i), strip.hasTwoLines());

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
@@ -8,6 +9,7 @@ import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.sign.Dropped;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -22,6 +24,9 @@ import java.util.Optional;
 public record NamedElements(Reference reference, List<DrawnElement> elements) {
     /// The smallest width and height of such an element, in pixels of the screen.
     public static final double SIDE_MIN = 14;
+
+    private static final String FEWER =
+            "Use fewer brokers, partitions or groups, or shorter names.";
 
     private static final double RING_GAP = 3;
     private static final double RING_RADIUS = 8;
@@ -111,6 +116,46 @@ public record NamedElements(Reference reference, List<DrawnElement> elements) {
             }
         }
         return Optional.empty();
+    }
+
+    /// Why the stage does not show what a text refers to, and what to change: sentences for the
+    /// author of the lesson.
+    ///
+    /// @param all the elements of the drawing
+    public String advice(List<DrawnElement> all) {
+        Sign sign = reference.sign();
+        for (DrawnElement each : all) {
+            if (each.value() instanceof Dropped(SignMeaning meaning, Dropped.Cause cause)
+                    && meaning.sign() == sign
+                    && reference.subjects().stream().allMatch(meaning::isAbout)) {
+                return switch (cause) {
+                    case NO_ROOM -> "It has no room. " + FEWER;
+                    case NOT_IN_GRID ->
+                            "This cluster needs the grid, which lacks this sign. Use one broker or"
+                                    + " one partition, or refer to another sign.";
+                };
+            }
+        }
+        boolean areThere =
+                reference.subjects().stream()
+                        .allMatch(thing ->
+                                all.stream()
+                                        .map(NamedElements::meaning)
+                                        .anyMatch(meaning ->
+                                                meaning != null && meaning.isAbout(thing)));
+        if (!elements.isEmpty() && reference.offsets() == null) {
+            return FEWER;
+        }
+        if (sign == null || !areThere) {
+            return "What it names does not exist at this moment, or has no room. Refer to it after"
+                    + " the step that makes it, or use fewer topics and clients.";
+        }
+        if (sign == Sign.RECORDS) {
+            return "The log has no such record yet, or too many records for the room. Wait for the"
+                    + " record, or name newer or fewer ones.";
+        }
+        return "The sign is %s. It is drawn only while it is true and has room. Wait for it, or use fewer brokers, partitions or groups."
+                .formatted(sign.meaning());
     }
 
     private long firstMissing(Range wanted) {

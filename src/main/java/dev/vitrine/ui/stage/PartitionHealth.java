@@ -4,9 +4,7 @@ import static dev.vitrine.text.Texts.say;
 
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.ui.draw.NumberFormats;
-import dev.vitrine.ui.log.Signs;
 import dev.vitrine.ui.theme.Ink;
 
 import java.util.Comparator;
@@ -42,34 +40,6 @@ enum PartitionHealth {
         return content.rowsOn(node.id()).stream()
                 .sorted(Comparator.comparing(partition -> of(content, node, partition)))
                 .toList();
-    }
-
-    /// Whether the problem concerns the replica on this node.
-    boolean isOf(NodeView node, PartitionView partition) {
-        return switch (this) {
-            case NO_LEADER, OUT_OF_SYNC -> true;
-            case NOT_PREFERRED -> partition.leader() == node.id();
-            case UNDER_REPLICATED, NONE -> false;
-        };
-    }
-
-    /// A short text behind the partition's name.
-    String text(NodeView node, PartitionView partition) {
-        return switch (this) {
-            case NO_LEADER -> Signs.NO_LEADER;
-            case OUT_OF_SYNC -> Signs.OUT_OF_SYNC + behind(node, partition);
-            case UNDER_REPLICATED -> "under-replicated";
-            case NOT_PREFERRED -> say("leads instead of %s", partition.preferredLeader());
-            case NONE -> "";
-        };
-    }
-
-    private static String behind(NodeView node, PartitionView partition) {
-        ReplicaView mine = partition.log(node.id());
-        ReplicaView leaders = partition.log(partition.leader());
-        long behind =
-                mine == null || leaders == null ? 0 : leaders.logEndOffset() - mine.logEndOffset();
-        return behind > 0 ? ", " + say("%s behind", NumberFormats.grouped(behind)) : "";
     }
 
     Ink ink() {

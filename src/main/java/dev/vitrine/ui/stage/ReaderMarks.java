@@ -99,6 +99,10 @@ final class ReaderMarks {
         return log != null && log.lastStableOffset() < log.highWatermark();
     }
 
+    Readings readings(GroupView group, TopicPartition id, List<Cell> cells) {
+        return new Readings(reader(group, id, ClientColours.of(group)), cells);
+    }
+
     private Reader reader(GroupView group, TopicPartition id, ClientColours.Colour colour) {
         List<ClientView> clients =
                 content.snapshot().clients().stream()
@@ -224,8 +228,7 @@ final class ReaderMarks {
         List<Readings> groups =
                 shown.stream()
                         .filter(group -> !group.isShared())
-                        .map(group ->
-                                new Readings(reader(group, id, ClientColours.of(group)), cells))
+                        .map(group -> readings(group, id, cells))
                         .toList();
         int used = groups.size();
         if (used > 0 && used < shown.size()) {

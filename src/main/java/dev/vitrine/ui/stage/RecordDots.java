@@ -11,6 +11,8 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Route;
+import dev.vitrine.ui.draw.Route.Point;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.log.RecordText;
@@ -31,13 +33,9 @@ import java.util.Set;
 /// from the leader's row to a follower's. An answer travels as a word. Where the logs have no named
 /// cells, both are dots.
 ///
-/// @param lines as they were drawn
 /// @param replicas a shape for each replica
 record RecordDots(
-        LinkLines lines,
-        StageContent content,
-        RecordContents contents,
-        List<ReplicaShape> replicas) {
+        Routes routes, StageContent content, RecordContents contents, List<ReplicaShape> replicas) {
     private static final double DOT = 6;
     private static final double HALO = 10;
 
@@ -49,8 +47,6 @@ record RecordDots(
 
     /// The newest records of a log that are read together with those on their way.
     private static final int READ_MAX = 20;
-
-    private record Point(double x, double y) {}
 
     /// Requests the records on their way to a leader. The stage does not show them in its log yet.
     ///
@@ -78,11 +74,11 @@ record RecordDots(
                 continue;
             }
             Box box;
-            if (!lines.hasNamedCells()) {
+            if (!routes.hasNamedCells()) {
                 box = dot(drawing, way, at);
             } else if (way.kind() == Kind.ANSWER) {
                 box = drawing.pill(at.x(), at.y(), say("stored"), Ink.GOOD_TEXT, true);
-            } else if (way.kind() == Kind.COPY) {
+            } else if (way.kind() == Kind.COPY && lane(way) == null) {
                 box = copies(drawing, input.palette(), way, share, elements);
             } else {
                 RecordStrip strip = RecordStrip.of(drawing, names(way), count(way), STRIP_MAX);
@@ -179,6 +175,10 @@ record RecordDots(
 
     private @Nullable Point at(Way way, double share) {
         if (way.kind() == Kind.COPY) {
+            Route lane = lane(way);
+            if (lane != null) {
+                return lane.at(share);
+            }
             Box from = box(way, way.source());
             Box to = box(way, way.node());
             return from == null || to == null
@@ -188,12 +188,12 @@ record RecordDots(
                             from.centreY() + (to.centreY() - from.centreY()) * share);
         }
         boolean writes = way.kind() != Kind.READ;
-        Shape.Wire wire = lines.wireOf(way.client(), way.node(), writes, way.id());
-        if (wire == null) {
-            return null;
-        }
-        double along = way.kind() == Kind.ANSWER ? 1 - share : share;
-        return new Point(wire.xAt(along), wire.yAt(along));
+        Route route = routes.ofRecords(way.client(), way.node(), writes, way.id());
+        return route == null ? null : route.at(way.kind() == Kind.ANSWER ? 1 - share : share);
+    }
+
+    private @Nullable Route lane(Way copy) {
+        return routes.ofCopies(copy.source(), copy.node(), copy.id());
     }
 
     /// The part of a replica's row that has cells.

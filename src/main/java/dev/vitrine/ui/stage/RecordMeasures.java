@@ -7,6 +7,7 @@ import dev.vitrine.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.log.CellLabel;
 import dev.vitrine.ui.log.Detail;
 import dev.vitrine.ui.log.MarkNames;
@@ -78,6 +79,10 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
     /// record, so that most names still fit.
     private static final int FEW_RECORDS = 15;
 
+    /// The places in a log that a producer with a rate fills. It scrolls, and its cells keep their
+    /// size.
+    private static final int ENDLESS_PLACES = 13;
+
     private static final double PITCH_MAX = 48;
     private static final double PITCH_MIN = Detail.NAMED.pitchMin();
     private static final double OFFSET_AIR = 4;
@@ -114,6 +119,12 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
             boolean keepsFreePlace =
                     !hasCopies(content) && wide >= Math.max(NAMES_FIT, pitch - GAP);
             pitch = keepsFreePlace ? wide : Math.max(pitch, wide);
+            if (neverEnds(content)) {
+                pitch =
+                        Math.max(
+                                narrowPitch(measure, content, width),
+                                Math.min(LARGE_PITCH_MAX, Math.floor(width / ENDLESS_PLACES)));
+            }
             highest = StageGeometry.clamp(Math.floor(pitch * SLIMMEST), CELL_MAX, LARGE_MAX);
             if (title > 0 && room >= LARGE_TITLE_FROM) {
                 room -= LARGE_TITLE - title;
@@ -150,6 +161,11 @@ record RecordMeasures(double title, double caption, double cellHeight, int cells
                 .mapToLong(each -> reach(content, each) - first(each, RECORDS))
                 .max()
                 .orElse(0);
+    }
+
+    private static boolean neverEnds(StageContent content) {
+        return content.options().isLesson()
+                && content.left().stream().anyMatch(each -> each.settings().containsKey("rate"));
     }
 
     private static boolean hasCopies(StageContent content) {

@@ -9,6 +9,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.log.LogDrawing;
 import dev.vitrine.ui.log.OffsetWindow;
 import dev.vitrine.ui.log.ReplicaRole;

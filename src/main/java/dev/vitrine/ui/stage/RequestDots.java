@@ -10,6 +10,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Route;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.model.FrameText;
 import dev.vitrine.ui.theme.Ink;
@@ -26,9 +27,7 @@ import java.util.Set;
 /// Each dot is a request that a node received. It starts when the node received it; the records for
 /// a consumer come back when the node responded. At most [#DOTS_MAX] dots move at a time. Above
 /// that only every second, fourth … request is shown, and the stage says that they are sampled.
-///
-/// @param lines as they were drawn
-record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
+record RequestDots(Routes routes, StageContent content, Highlight highlight) {
     static final int DOTS_MAX = 7;
     private static final double DOT = 4.5;
     private static final double HALO = 8;
@@ -36,7 +35,7 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
             Set.of(RequestApi.FETCH, RequestApi.SHARE_FETCH, RequestApi.OFFSET_FETCH);
 
     /// A request at a point of its wire.
-    private record Moving(Message message, Shape.Wire wire, double at, boolean back) {}
+    private record Moving(Message message, Route wire, double at, boolean back) {}
 
     /// @return whether some requests are not shown
     boolean draw(DrawingBuilder drawing, DrawingInput input) {
@@ -44,7 +43,7 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
             return false;
         }
         List<Moving> moving = new ArrayList<>();
-        Map<Shape.Wire, Message> waiting = new LinkedHashMap<>();
+        Map<Route, Message> waiting = new LinkedHashMap<>();
         for (Message message : input.snapshot().messages()) {
             follow(message, input, moving, waiting);
         }
@@ -66,16 +65,13 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
     }
 
     private void follow(
-            Message message,
-            DrawingInput input,
-            List<Moving> moving,
-            Map<Shape.Wire, Message> waiting) {
+            Message message, DrawingInput input, List<Moving> moving, Map<Route, Message> waiting) {
         boolean reads = FETCHES.contains(RequestApi.of(message.api()));
-        Shape.Wire wire = lines.wireOf(message);
+        Route wire = routes.ofRequest(message);
         if (wire == null) {
             return;
         }
-        boolean leftward = lines.isFromLeft(message);
+        boolean leftward = routes.isFromLeft(message);
         if (!reads || leftward) {
             double out = (input.nowMs() - message.atMs()) / input.travelMs();
             if (out >= 0 && out < 1) {
@@ -99,10 +95,11 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
         boolean failed =
                 message.outcome() == Outcome.ANSWERED
                         && message.isError()
-                        && each.back() == lines.isFromLeft(message);
+                        && each.back() == routes.isFromLeft(message);
         Ink ink = failed ? Ink.DANGER : ink(message);
-        double x = each.wire().xAt(along);
-        double y = each.wire().yAt(along);
+        Route.Point at = each.wire().at(along);
+        double x = at.x();
+        double y = at.y();
         Tint halo = highlight.is(message) ? Tint.of(Ink.ACCENT) : Tint.mix(ink, 0.28, Ink.STAGE);
         drawing.add(new Shape.Dot(x, y, DOT, Tint.of(ink), halo, HALO));
         element(drawing, message, x, y);
@@ -115,11 +112,12 @@ record RequestDots(LinkLines lines, StageContent content, Highlight highlight) {
                 : Ink.FAINT;
     }
 
-    private void ring(DrawingBuilder drawing, Shape.Wire wire, Message message) {
+    private void ring(DrawingBuilder drawing, Route wire, Message message) {
         Ink ink = ink(message);
-        double x = wire.x2() - 9;
-        drawing.add(new Shape.Ring(x, wire.y2(), DOT, 1.6, Tint.of(ink), Tint.of(Ink.STAGE)));
-        element(drawing, message, x, wire.y2());
+        Route.Point end = wire.at(1);
+        double x = end.x() - 9;
+        drawing.add(new Shape.Ring(x, end.y(), DOT, 1.6, Tint.of(ink), Tint.of(Ink.STAGE)));
+        element(drawing, message, x, end.y());
     }
 
     private static void element(DrawingBuilder drawing, Message message, double x, double y) {

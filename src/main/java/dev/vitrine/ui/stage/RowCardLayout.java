@@ -3,6 +3,7 @@ package dev.vitrine.ui.stage;
 import static dev.vitrine.ui.stage.StageGeometry.clamp;
 
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageGeometry.Cards;
 import dev.vitrine.ui.stage.StageGeometry.Header;
 import dev.vitrine.ui.stage.StageGeometry.Load;
@@ -54,8 +55,11 @@ record RowCardLayout(
 
     private static final RowCardLayout LANES =
             new RowCardLayout(28, 22, 16, 3, 250, true, ROWS_MIN, Air.USUAL);
-    private static final RowCardLayout ROWS =
+
+    /// For a lesson that needs the cards on a stage that is too small for them.
+    private static final RowCardLayout TIGHT =
             new RowCardLayout(18, 16, 14, 5, CARD_WIDTH_MIN, false, ROWS_MIN, Air.USUAL);
+
     private static final RowCardLayout NAMED =
             new RowCardLayout(
                     40,
@@ -71,6 +75,7 @@ record RowCardLayout(
     static final double GAP_MAX = 56;
     private static final double SECOND_LINE = 20;
 
+    /// @param level [ZoomLevel#RECORDS] or [ZoomLevel#LANES]
     static Cards of(ZoomLevel level, Box brokers, Load load) {
         if (level == ZoomLevel.LANES && load.isExplored()) {
             Cards named = NAMED.withAllRows(brokers, load);
@@ -80,24 +85,24 @@ record RowCardLayout(
         }
         if (level == ZoomLevel.LANES) {
             Cards cards = LANES.cards(brokers, load);
+            if (cards.fitting() < load.rows() || !isWithin(brokers, cards)) {
+                return TIGHT.withAllRows(brokers, load);
+            }
             return load.grows() && cards.pitch() < PITCH_ROOMY
                     ? CardColumn.ofLanes(brokers, load).orElse(cards)
                     : cards;
         }
-        if (level == ZoomLevel.RECORDS) {
-            Optional<Cards> column =
-                    load.grows() ? CardColumn.ofRecords(brokers, load) : Optional.empty();
-            if (column.isPresent()) {
-                return column.get();
-            }
-            Cards cards = records(load, Air.USUAL).cards(brokers, load);
-            if (isWithin(brokers, cards)) {
-                return cards;
-            }
-            Cards low = records(load, Air.LOW).cards(brokers, load);
-            return isWithin(brokers, low) ? low : cards;
+        Optional<Cards> column =
+                load.grows() ? CardColumn.ofRecords(brokers, load) : Optional.empty();
+        if (column.isPresent()) {
+            return column.get();
         }
-        return ROWS.withAllRows(brokers, load);
+        Cards cards = records(load, Air.USUAL).cards(brokers, load);
+        if (isWithin(brokers, cards)) {
+            return cards;
+        }
+        Cards low = records(load, Air.LOW).cards(brokers, load);
+        return isWithin(brokers, low) ? low : cards;
     }
 
     private Cards withAllRows(Box brokers, Load load) {
@@ -150,7 +155,7 @@ record RowCardLayout(
             double y = top + line * (cardHeight + gap);
             cards.add(new Box(Math.round(x), Math.round(y), cardWidth, cardHeight));
         }
-        return new Cards(List.copyOf(cards), header, pitch, 1, fitting, foot);
+        return new Cards(List.copyOf(cards), header, pitch, fitting, foot);
     }
 
     private static double cardWidth(Box brokers, int columns) {

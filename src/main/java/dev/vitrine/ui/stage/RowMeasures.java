@@ -8,7 +8,7 @@ import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.log.OffsetWindow;
 
 /// The measures of a row on a broker's card, the same on all of them.
@@ -38,9 +38,6 @@ record RowMeasures(
     private static final double LABEL_WIDTH_MIN = 54;
     private static final long NUMBER_ROOM = 10_000;
     private static final long NUMBER_ROOM_TIGHT = 1_000;
-
-    /// The number of offsets that a bar covers.
-    static final int BAR_RECORDS = 60;
 
     /// Narrower cards have no room for named cells beside the name and the role.
     private static final double NAMES_FROM_WIDTH = 400;
@@ -159,11 +156,5 @@ record RowMeasures(
     int cells(double cardWidth) {
         return (int)
                 Math.max(1, (laneWidth(cardWidth) - wordsWidth - OffsetWindow.AIR) / cellPitch);
-    }
-
-    /// The room that each offset has on a bar. A long bar stays a bar.
-    double barPitch(double cardWidth) {
-        double pitch = (laneWidth(cardWidth) - OffsetWindow.AIR) / BAR_RECORDS;
-        return Math.min(pitch, Detail.SQUARE.pitchMin() - 1);
     }
 }

@@ -29,6 +29,9 @@ final class StageContent {
     /// In a lesson no partition has the colour of the first group.
     private static final List<Integer> LESSON_HUES = List.of(0, 1, 2, 4, 5, 2, 1, 0, 4);
 
+    /// With more partitions in the grid, each topic has one colour.
+    private static final int COLOURED_PARTITIONS_MAX = 6;
+
     private final Snapshot snapshot;
     private final long nowMs;
     private final StageOptions options;
@@ -46,28 +49,38 @@ final class StageContent {
     private final ReadingGroups readingGroups;
     private final boolean hasNeeds;
     private final LeftOut leftOut;
+    private final @Nullable TopicPartition opened;
     private final List<Pipeline> pipelines;
     private ReaderRoom readerRoom = ReaderRoom.TIGHT;
     private boolean isStill = true;
     private long pulsingEndMs = Long.MAX_VALUE;
     private boolean isExplored;
     private boolean hasRoomForSigns;
+    private boolean isGrid;
+    private boolean coloursTopics;
 
     /// With everything that the snapshot has.
     StageContent(Snapshot snapshot, long nowMs, StageOptions options, List<Way> ways) {
-        this(snapshot, nowMs, options, null, ways);
+        this(snapshot, nowMs, options, null, null, ways);
     }
 
     /// @param needs of the step of a lesson; null to show everything
+    /// @param opened the only partition to show; null for all
     /// @param ways the records that are on their way in a lesson
     StageContent(
             Snapshot snapshot,
             long nowMs,
             StageOptions options,
             @Nullable StepNeeds needs,
+            @Nullable TopicPartition opened,
             List<Way> ways) {
+        this.opened = opened;
         this.hasNeeds = needs != null;
-        this.leftOut = needs == null ? LeftOut.NOTHING : LeftOut.of(needs, options, snapshot);
+        if (opened != null) {
+            this.leftOut = LeftOut.besides(opened.topic(), snapshot);
+        } else {
+            this.leftOut = needs == null ? LeftOut.NOTHING : LeftOut.of(needs, options, snapshot);
+        }
         this.ways = ways;
         this.snapshot = snapshot;
         this.nowMs = nowMs;
@@ -83,6 +96,7 @@ final class StageContent {
             }
         }
         List<TopicView> ordered = new ArrayList<>(snapshot.topics());
+        ordered.replaceAll(this::withShownPartitions);
         ordered.sort(Comparator.comparingInt(TopicView::ordinal));
         for (TopicView topic : ordered) {
             ordinals.put(topic.name(), topic.ordinal());
@@ -119,6 +133,15 @@ final class StageContent {
         findLagging();
     }
 
+    private TopicView withShownPartitions(TopicView topic) {
+        return opened == null || topic.internal()
+                ? topic
+                : topic.withPartitions(
+                        topic.partitions().stream()
+                                .filter(each -> each.id().equals(opened))
+                                .toList());
+    }
+
     /// The nodes that are assigned a replica or still have its log.
     private static Set<Integer> homesOf(PartitionView partition) {
         TreeSet<Integer> nodes = new TreeSet<>(partition.replicas());
@@ -139,6 +162,33 @@ final class StageContent {
     /// Whether it is a step of a lesson that has references.
     boolean hasNeeds() {
         return hasNeeds;
+    }
+
+    /// The only partition that is shown; null for all.
+    @Nullable TopicPartition opened() {
+        return opened;
+    }
+
+    boolean isGrid() {
+        return isGrid;
+    }
+
+    /// Only for [StageLayout], before it draws. The producers get the order of their topics, so
+    /// that their wires do not cross.
+    void arrangeAsGrid() {
+        isGrid = true;
+        coloursTopics = partitions().size() > COLOURED_PARTITIONS_MAX;
+        left.sort(
+                Comparator.comparingInt(client ->
+                        client.writes().stream()
+                                .mapToInt(topic -> ordinals.getOrDefault(topic, Integer.MAX_VALUE))
+                                .min()
+                                .orElse(Integer.MAX_VALUE)));
+    }
+
+    /// Whether the step starts a producer.
+    boolean startsProducer() {
+        return !ClientOutline.of(this, List.of(), true).isEmpty();
     }
 
     LeftOut leftOut() {
@@ -281,13 +331,9 @@ final class StageContent {
     }
 
     int hue(TopicPartition id) {
-        int n = ordinals.getOrDefault(id.topic(), 0) * HUES_PER_TOPIC + id.partition();
+        int topic = ordinals.getOrDefault(id.topic(), 0);
+        int n = coloursTopics ? topic : topic * HUES_PER_TOPIC + id.partition();
         return options.isLesson() ? LESSON_HUES.get(Math.floorMod(n, LESSON_HUES.size())) : n;
-    }
-
-    /// The hue of a topic, for glyphs that are too small for a hue per partition.
-    int topicHue(TopicPartition id) {
-        return ordinals.getOrDefault(id.topic(), 0);
     }
 
     List<TopicView> topics() {

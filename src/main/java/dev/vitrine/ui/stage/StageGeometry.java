@@ -1,6 +1,7 @@
 package dev.vitrine.ui.stage;
 
 import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.grid.ZoomLevel;
 
 import java.util.Collections;
 import java.util.List;
@@ -14,9 +15,8 @@ import java.util.List;
 /// @param legend below the brokers; the stage ends with it
 /// @param cards one for each broker, by id
 /// @param header of each card
-/// @param pitch from one row of a card to the next, or from one glyph to the next
-/// @param glyphsInLine the number of glyphs side by side; 1 for rows
-/// @param fitting the number of rows or glyphs that fit into a card
+/// @param pitch from one row of a card to the next
+/// @param fitting the number of rows that fit into a card
 /// @param footHeight of a card's line for internal topics; 0 for none
 /// @param grows whether cells get larger where there is room
 record StageGeometry(
@@ -28,7 +28,6 @@ record StageGeometry(
         List<Box> cards,
         Header header,
         double pitch,
-        int glyphsInLine,
         int fitting,
         double footHeight,
         boolean grows) {
@@ -37,8 +36,6 @@ record StageGeometry(
 
     /// From this number of brokers on the side columns are narrower.
     private static final int MANY_BROKERS = 5;
-
-    private static final int TRUNKS_FROM = 7;
 
     /// The widths at which common texts fit into the side columns: a producer's settings, a
     /// member's partitions.
@@ -140,7 +137,7 @@ record StageGeometry(
 
     /// The top of a card: a line for the name, and one below for what does not fit beside it.
     ///
-    /// @param height before the first row or glyph
+    /// @param height before the first row
     /// @param nameY the middle of the first line, from the card's top
     /// @param secondY the middle of the second line; NaN for none
     record Header(double height, double nameY, double secondY) {
@@ -233,10 +230,7 @@ record StageGeometry(
         double middle = Math.max(RowCardLayout.CARD_WIDTH_MIN, groupsX - gapRight - brokersX);
         Box brokers = new Box(brokersX, top, middle, bodyHeight);
         Box legend = new Box(brokers.x(), brokers.bottom(), brokers.width(), LEGEND_HEIGHT);
-        Cards cards =
-                level == ZoomLevel.MATRIX
-                        ? GlyphCardLayout.of(brokers, load)
-                        : RowCardLayout.of(level, brokers, load);
+        Cards cards = RowCardLayout.of(level, brokers, load);
         return new StageGeometry(
                 level,
                 clients,
@@ -246,7 +240,6 @@ record StageGeometry(
                 cards.boxes(),
                 cards.header(),
                 cards.pitch(),
-                cards.glyphsInLine(),
                 cards.fitting(),
                 cards.footHeight(),
                 load.grows());
@@ -260,22 +253,11 @@ record StageGeometry(
     }
 
     /// The brokers' cards alone; see [StageGeometry] for the components.
-    record Cards(
-            List<Box> boxes,
-            Header header,
-            double pitch,
-            int glyphsInLine,
-            int fitting,
-            double footHeight) {}
+    record Cards(List<Box> boxes, Header header, double pitch, int fitting, double footHeight) {}
 
     /// The height of the whole stage.
     double height() {
         return legend.bottom();
-    }
-
-    /// Whether there are too many brokers to draw a wire to each of them.
-    boolean hasTrunks() {
-        return cards.size() >= TRUNKS_FROM;
     }
 
     /// The middle of the gap above or below a card's row.
@@ -299,7 +281,7 @@ record StageGeometry(
     /// How many of `count` partitions a card shows: all, or as many as fit above a line that counts
     /// the rest.
     int shown(int count) {
-        return count <= fitting ? count : Math.max(1, fitting - glyphsInLine);
+        return count <= fitting ? count : Math.max(1, fitting - 1);
     }
 
     static double clamp(double value, double low, double high) {

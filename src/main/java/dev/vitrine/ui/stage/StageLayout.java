@@ -2,16 +2,22 @@ package dev.vitrine.ui.stage;
 
 import static dev.vitrine.text.Texts.say;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ClusterCounts;
 import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingBuilder;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
+import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.grid.GridButton;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 
@@ -22,18 +28,26 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/// Draws the stage at the closest [ZoomLevel] at which all partitions fit, or at the one that the
+/// Draws the stage: as the grid, or as the brokers' cards for one partition and for the signs that
+/// only cards have. It takes the closest [ZoomLevel] at which everything fits, or the one that the
 /// user chose.
 public final class StageLayout implements DrawingSource {
     /// Pixels of the wheel per zoom step.
     private static final double WHEEL_STEP = 40;
 
-    /// A log with fewer cells is drawn as a bar.
+    /// With fewer cells in a log, free play has the grid in place of the cards.
     private static final int CELLS_MIN = 4;
 
     /// With clients on both sides, a wider gap for lanes would make the cells too narrow.
     private static final double LANE_BETWEEN_COLUMNS = 150;
+
+    /// From this number of brokers on, free play has the grid also for one partition.
+    private static final int MANY_BROKERS = 7;
+
+    /// Pixels of the wheel per row of the grid.
+    private static final double WHEEL_ROW = 14;
 
     private final RecordFlow flow = new RecordFlow();
     private final StageMotion motion = new StageMotion();
@@ -67,6 +81,15 @@ public final class StageLayout implements DrawingSource {
     private OptionalLong pulsingEndMs = OptionalLong.empty();
 
     private double wheel;
+
+    /// The partition whose row the user has opened; null for none.
+    private @Nullable TopicPartition opened;
+
+    /// The first row of the grid that is in view. The wheel moves it by fractions.
+    private double firstRow;
+
+    /// The selection of the newest layout. The grid scrolls to a new one.
+    private @Nullable Subject laidOutSelection;
 
     /// A stage that shows a level even if not everything fits.
     public static StageLayout at(ZoomLevel level) {
@@ -109,12 +132,34 @@ public final class StageLayout implements DrawingSource {
         last.forget();
     }
 
+    /// Shows the picture of one partition.
+    ///
+    /// @param id null for the grid
+    public void open(@Nullable TopicPartition id) {
+        opened = id;
+        last.forget();
+        choose(null);
+    }
+
+    private void scrollTo(double row) {
+        firstRow = Math.max(0, row);
+        last.forget();
+    }
+
     private boolean isExplored() {
         return onPress != null && !options.isLesson();
     }
 
     @Override
     public boolean pressed(DrawnElement element) {
+        if (element.value() instanceof GridButton button) {
+            switch (button) {
+                case GridButton.Open(TopicPartition id) -> open(id);
+                case GridButton.Close() -> open(null);
+                case GridButton.Scroll(int rows) -> scrollTo(firstRow + rows);
+            }
+            return true;
+        }
         return onPress != null && onPress.test(element);
     }
 
@@ -122,6 +167,7 @@ public final class StageLayout implements DrawingSource {
     public boolean isButton(DrawnElement element) {
         return element.action() != null
                 || element.value() instanceof StageButton
+                || element.value() instanceof GridButton
                 || (isExplored() && element.subject() != null);
     }
 
@@ -195,7 +241,7 @@ public final class StageLayout implements DrawingSource {
     @Override
     public boolean moved(Gesture gesture) {
         if (gesture.kind() != Gesture.Kind.ZOOM) {
-            return false;
+            return scroll(gesture);
         }
         wheel += gesture.dy();
         int steps = (int) (wheel / WHEEL_STEP);
@@ -203,6 +249,21 @@ public final class StageLayout implements DrawingSource {
         if (steps != 0) {
             zoom(Integer.signum(steps));
         }
+        return true;
+    }
+
+    private boolean scroll(Gesture gesture) {
+        if (rested == null
+                || !(rested.arrangement() instanceof GridStage grid)
+                || !grid.frame().scrolls()) {
+            return false;
+        }
+        scrollTo(
+                switch (gesture.kind()) {
+                    case HOME -> 0;
+                    case END -> Integer.MAX_VALUE;
+                    case SCROLL, DRAG, ZOOM -> firstRow - gesture.dy() / WHEEL_ROW;
+                });
         return true;
     }
 
@@ -261,9 +322,7 @@ public final class StageLayout implements DrawingSource {
         if (lately != null
                 && (isStillSo || last.isReadable(now, input, options.isLesson(), flow.ways()))) {
             isBehind |= !isStillSo && !last.hasPartsOf(now);
-            drawn =
-                    motion.show(
-                            lately.at(input, flow.ways(), measure), input, flow.ways(), measure);
+            drawn = motion.show(lately, input, flow.ways(), measure);
             return drawn;
         }
         isBehind = false;
@@ -275,8 +334,17 @@ public final class StageLayout implements DrawingSource {
     }
 
     private Drawing drawn(DrawingInput input, TextMeasure measure) {
+        if (opened != null
+                && !input.snapshot().nodes().isEmpty()
+                && (options.isLesson()
+                        || isOfGridOnly(chosen)
+                        || input.snapshot().partition(opened.topic(), opened.partition())
+                                == null)) {
+            opened = null;
+        }
         StageContent content =
-                new StageContent(input.snapshot(), input.nowMs(), options, needs, flow.ways());
+                new StageContent(
+                        input.snapshot(), input.nowMs(), options, needs, opened, flow.ways());
         content.setStill(input.isStill());
         pulsingEndMs.ifPresent(content::setPulsingEndMs);
         content.setExplored(isExplored());
@@ -296,33 +364,106 @@ public final class StageLayout implements DrawingSource {
             motion.clear();
             return new GroupsSideBySide(input, content, contents, measure).draw();
         }
-        if (chosen == null ? options.isLesson() || isExplored() : chosen == ZoomLevel.RECORDS) {
-            makeRoomForReaders(content, input);
-        }
-        StageGeometry.Load load = load(content);
-        StageGeometry geometry =
-                chosen == null
-                        ? nearest(input, content, load, measure)
-                        : StageGeometry.of(chosen, input.width(), input.height(), load);
-        geometry = withRoomForLanes(geometry, input, content, measure);
-        content.setRoomForSigns(ExploredLevels.hasSigns(content, geometry));
-        if (geometry.level() != shown) {
-            shown = geometry.level();
+        StageGeometry cards = cards(content, input.width(), input.height(), measure);
+        StageDrawing there =
+                cards == null
+                        ? asGrid(content, input, measure)
+                        : asCards(content, cards, input, measure);
+        if (there.arrangement().level() != shown) {
+            shown = there.arrangement().level();
             onZoom.run();
         }
-        StageDrawing there =
-                StageDrawing.of(input, content, contents, geometry, received, flow.ways(), measure);
         rested = there;
         motion.take(there, input);
         return motion.show(there, input, flow.ways(), measure);
     }
 
+    private StageDrawing asCards(
+            StageContent content, StageGeometry usual, DrawingInput input, TextMeasure measure) {
+        StageGeometry geometry = withRoomForLanes(usual, input, content, measure);
+        content.setRoomForSigns(ExploredLevels.hasSigns(content, geometry));
+        return CardStage.draw(input, content, contents, geometry, received, measure);
+    }
+
+    private StageDrawing asGrid(StageContent content, DrawingInput input, TextMeasure measure) {
+        content.arrangeAsGrid();
+        Highlight highlight = Highlight.of(input.snapshot(), input.selection());
+        StageScene scene = new StageScene(content, contents, highlight, input.highlight());
+        GridStage.View view = new GridStage.View(chosen, (int) firstRow, wanted(input));
+        GridStage grid = new GridStage(scene, input.width(), input.height(), view, measure);
+        if (grid.frame().first() != (int) firstRow) {
+            firstRow = grid.frame().first();
+        }
+        laidOutSelection = input.selection();
+        return grid.draw(input, received, measure);
+    }
+
+    /// The partitions that the grid scrolls to: those of a new selection, or what a text refers to.
+    private List<TopicPartition> wanted(DrawingInput input) {
+        Stream<Subject> things =
+                options.isLesson()
+                        ? options.references().stream()
+                                .flatMap(each -> each.subjects().stream())
+                                .filter(Subject.OfPartition.class::isInstance)
+                        : Stream.ofNullable(input.selection())
+                                .filter(each -> !each.equals(laidOutSelection));
+        return things.flatMap(thing -> GridStage.partitionsOf(thing, input.snapshot())).toList();
+    }
+
+    private static boolean isOfGridOnly(@Nullable ZoomLevel level) {
+        return level == ZoomLevel.ROWS || level == ZoomLevel.MATRIX;
+    }
+
+    /// Whether the grid can show all that is wanted.
+    private boolean suitsGrid(StageContent content) {
+        int partitions = content.partitions().size();
+        if (!options.isLesson()) {
+            return opened == null && (partitions != 1 || content.brokers().size() >= MANY_BROKERS);
+        }
+        boolean hasSigns =
+                needs == null
+                        ? options.references().stream().allMatch(GridStage::shows)
+                        : needs.suitsGrid();
+        return chosen == null && partitions > 1 && hasSigns;
+    }
+
+    /// The places of the brokers' cards; null if the stage is a grid.
+    private @Nullable StageGeometry cards(
+            StageContent content, double width, double height, TextMeasure measure) {
+        List<PartitionView> partitions = content.partitions();
+        boolean suitsGrid = suitsGrid(content);
+        boolean isReplicated =
+                partitions.stream()
+                        .anyMatch(each -> each.id().partition() > 0 && each.replicas().size() > 1);
+        if (isOfGridOnly(chosen) || (suitsGrid && (!options.isLesson() || isReplicated))) {
+            return null;
+        }
+        // A film never takes the level of records by itself.
+        boolean mayShowRecords =
+                chosen == null ? options.isLesson() || isExplored() : chosen == ZoomLevel.RECORDS;
+        if (mayShowRecords) {
+            makeRoomForReaders(content, width, height);
+        }
+        StageGeometry.Load load = load(content);
+        if (chosen != null) {
+            return StageGeometry.of(chosen, width, height, load);
+        }
+        StageGeometry records = StageGeometry.of(ZoomLevel.RECORDS, width, height, load);
+        if (mayShowRecords
+                && (options.isLesson() || ExploredLevels.hasSigns(content, records))
+                && hasRoomForRecords(records, height, content, measure)) {
+            return records;
+        }
+        StageGeometry lanes = StageGeometry.of(ZoomLevel.LANES, width, height, load);
+        int cells = RowMeasures.of(measure, content, lanes).cells(lanes.cards().getFirst().width());
+        boolean fits = hasRoom(lanes, height, load) && (options.isLesson() || cells >= CELLS_MIN);
+        return opened != null || (fits && !suitsGrid) ? lanes : null;
+    }
+
     /// Widens the gap at the left of the brokers for lanes, as far as the logs allow.
     private StageGeometry withRoomForLanes(
             StageGeometry usual, DrawingInput input, StageContent content, TextMeasure measure) {
-        if (usual.hasTrunks()) {
-            return usual;
-        }
+
         for (double gap : laneGaps(content, input.width())) {
             StageGeometry wider =
                     StageGeometry.of(
@@ -364,7 +505,7 @@ public final class StageLayout implements DrawingSource {
 
     /// Whether the newest drawing has buttons of the student's turn below the brokers.
     public boolean hasButtonsBelow() {
-        return rested != null && TurnButtons.areDrawn(rested.recordDots().content());
+        return rested != null && TurnButtons.areDrawn(rested.content());
     }
 
     /// Whether controls of the student's turn pulse.
@@ -372,42 +513,20 @@ public final class StageLayout implements DrawingSource {
         return !options.turn().isEmpty() && frameMs < pulsingEndMs.orElse(Long.MAX_VALUE);
     }
 
-    /// The closest level at which everything fits; the matrix if it fits at none. A film never
-    /// takes [ZoomLevel#RECORDS].
-    private StageGeometry nearest(
-            DrawingInput input,
-            StageContent content,
-            StageGeometry.Load load,
-            TextMeasure measure) {
-        if (options.isLesson() || isExplored()) {
-            StageGeometry records =
-                    StageGeometry.of(ZoomLevel.RECORDS, input.width(), input.height(), load);
-            if ((options.isLesson() || ExploredLevels.suitsRecords(content, records))
-                    && hasRoomForRecords(records, input.height(), content, measure)) {
-                return records;
-            }
-        }
-        StageGeometry lanes =
-                StageGeometry.of(ZoomLevel.LANES, input.width(), input.height(), load);
-        if (hasRoom(lanes, input.height(), load)
-                && RowMeasures.of(measure, content, lanes).cells(lanes.cards().getFirst().width())
-                        >= CELLS_MIN) {
-            return lanes;
-        }
-        StageGeometry rows = StageGeometry.of(ZoomLevel.ROWS, input.width(), input.height(), load);
-        return hasRoom(rows, input.height(), load)
-                ? rows
-                : ExploredLevels.scrolling(content, input.width(), input.height(), load)
-                        .orElseGet(() ->
-                                StageGeometry.of(
-                                        ZoomLevel.MATRIX, input.width(), input.height(), load));
-    }
-
-    /// Whether a lesson's stage of this size shows the texts of the records.
+    /// Whether a lesson's stage of this size shows the texts of the records. The grid says less in
+    /// place of smaller letters, so for it all rows in view are enough.
     public boolean showsRecords(
             Snapshot snapshot, double width, double height, TextMeasure measure) {
         StageContent content =
-                new StageContent(snapshot, snapshot.atMs(), options, needs, List.of());
+                new StageContent(snapshot, snapshot.atMs(), options, needs, null, List.of());
+        if (suitsGrid(content) && cards(content, width, height, measure) == null) {
+            content.arrangeAsGrid();
+            StageScene scene =
+                    new StageScene(
+                            content, contents, Highlight.of(snapshot, null), RecordHighlight.NONE);
+            GridStage.View view = new GridStage.View(chosen, 0, List.of());
+            return !new GridStage(scene, width, height, view, measure).frame().scrolls();
+        }
         StageGeometry records = StageGeometry.of(ZoomLevel.RECORDS, width, height, load(content));
         return hasRoomForRecords(records, height, content, measure);
     }
@@ -444,14 +563,14 @@ public final class StageLayout implements DrawingSource {
     }
 
     /// Gives the signs of the readers as much height as the cells can spare.
-    private void makeRoomForReaders(StageContent content, DrawingInput input) {
-        double width = withRecords(content, input).cards().getFirst().width();
+    private void makeRoomForReaders(StageContent content, double stageWidth, double height) {
+        double width = withRecords(content, stageWidth, height).cards().getFirst().width();
         for (ReaderRoom room : ReaderRoom.values()) {
             content.setReaderRoom(room);
-            StageGeometry geometry = withRecords(content, input);
+            StageGeometry geometry = withRecords(content, stageWidth, height);
             // Segments matter more than a spare line.
             double caption = room == ReaderRoom.ROOMY ? RecordMeasures.caption(content) : 0;
-            if (hasRoom(geometry, input.height(), load(content))
+            if (hasRoom(geometry, height, load(content))
                     && geometry.cards().getFirst().width() >= width
                     && geometry.pitch() - RecordMeasures.around(content) - caption
                             >= room.cellMin()) {
@@ -460,8 +579,8 @@ public final class StageLayout implements DrawingSource {
         }
     }
 
-    private StageGeometry withRecords(StageContent content, DrawingInput input) {
-        return StageGeometry.of(ZoomLevel.RECORDS, input.width(), input.height(), load(content));
+    private StageGeometry withRecords(StageContent content, double width, double height) {
+        return StageGeometry.of(ZoomLevel.RECORDS, width, height, load(content));
     }
 
     private boolean hasRoomForRecords(

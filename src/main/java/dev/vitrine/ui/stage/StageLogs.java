@@ -21,6 +21,7 @@ import dev.vitrine.ui.log.DeletedPlaces;
 import dev.vitrine.ui.log.Detail;
 import dev.vitrine.ui.log.EmptyPlaces;
 import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogElements;
 import dev.vitrine.ui.log.LogLabels;
 import dev.vitrine.ui.log.LogMark;
 import dev.vitrine.ui.log.LogRow;
@@ -117,11 +118,11 @@ record StageLogs(
                 labelNamedCells(labels, room.box);
                 offsetsSign(drawn);
             }
-            new StageLogElements(drawn).add(content.isExplored());
+            new LogElements(drawn).add(content.isExplored());
         } else {
             labelSmallCells(labels);
             if (content.isExplored() && window.detail() == Detail.SQUARE) {
-                new StageLogElements(drawn).addLinks();
+                new LogElements(drawn).addLinks();
             }
         }
         if (isLeftBehind && MissingRecords.count(new Replication(content, partition), log) == 0) {
@@ -209,7 +210,7 @@ record StageLogs(
         return new LogRow(
                 log,
                 ReplicaRole.of(node, partition),
-                committedTo(node, partition, log, window),
+                committedTo(content, node, partition, log, window),
                 LogRow.NEVER,
                 byEpoch ? LogRow.BY_EPOCH : content.hue(partition.id()),
                 truncation(partition, log, window),
@@ -219,8 +220,12 @@ record StageLogs(
     }
 
     /// The high watermark of a stopped broker is out of date, so the leader's log decides.
-    private long committedTo(
-            NodeView node, PartitionView partition, ReplicaView log, OffsetWindow window) {
+    static long committedTo(
+            StageContent content,
+            NodeView node,
+            PartitionView partition,
+            ReplicaView log,
+            OffsetWindow window) {
         if (!content.options().explains(Term.REPLICA)) {
             return LogRow.NEVER;
         }
@@ -300,7 +305,7 @@ record StageLogs(
         if (box != null) {
             drawn.track().signs().add(text);
             if (drawn.track().window().detail() == Detail.NAMED) {
-                new StageLogElements(drawn)
+                new LogElements(drawn)
                         .add("behind", text, say("%s the longest replica", text), box);
             }
         }

@@ -61,13 +61,15 @@ final class StageMotion {
         if (here == null || input.isStill()) {
             return;
         }
-        boolean zooms = here.geometry().level() != there.geometry().level();
+        boolean zooms =
+                here.arrangement().level() != there.arrangement().level()
+                        || here.arrangement().getClass() != there.arrangement().getClass();
         // A running movement only gets another goal, so that a busy stage comes to rest.
         boolean isFree = from == null || way(input) >= (isZoom ? 1 : MovingShapes.ARRIVED);
         if (zooms
                 || (isFree
                         && !isResized
-                        && there.recordDots().content().options().isLesson()
+                        && there.content().options().isLesson()
                         && MovingShapes.differ(here.above(), there.above()))) {
             from = here;
             isZoom = zooms;
@@ -85,16 +87,18 @@ final class StageMotion {
         double way = way(input);
         if (here == null || isOff || input.isStill() || way < 0 || way >= 1) {
             from = null;
-            return there.drawing();
+            return there.at(input, ways, measure);
         }
         if (isZoom) {
-            return ZoomTransition.between(here, there, way);
+            return ZoomTransition.between(
+                    ZoomTransition.End.of(here, input, measure),
+                    ZoomTransition.End.of(there, input, measure),
+                    way);
         }
         return there.with(
                         MovingShapes.between(here.below(), there.below(), way),
                         MovingShapes.between(here.above(), there.above(), way))
-                .at(input, ways, measure)
-                .drawing();
+                .at(input, ways, measure);
     }
 
     private double way(DrawingInput input) {

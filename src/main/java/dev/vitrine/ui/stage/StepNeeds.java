@@ -9,6 +9,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Trial;
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.projection.snapshot.RequestApi;
@@ -31,12 +32,14 @@ import java.util.stream.Stream;
 /// @param showsClosed whether it refers to a sign that any closed client may have
 /// @param hasLanes whether its chapter shows answers or stopped requests between the producers and
 ///   the brokers
+/// @param suitsGrid whether the grid can show all that its chapter refers to
 public record StepNeeds(
         List<Set<Subject>> earlier,
         Set<Subject> now,
         Set<Subject> later,
         boolean showsClosed,
-        boolean hasLanes) {
+        boolean hasLanes,
+        boolean suitsGrid) {
     /// The signs that are on the card of a client, or on its line.
     private static final Set<Sign> OF_CLIENTS =
             EnumSet.of(Sign.STATE, Sign.NOTE, Sign.NAME_TAG, Sign.ORDER);
@@ -51,7 +54,8 @@ public record StepNeeds(
                 things.stream().skip(index + 1L).flatMap(Set::stream).collect(Collectors.toSet()),
                 steps.get(index).guidance().references().stream()
                         .anyMatch(StepNeeds::isOfAnyClient),
-                steps.stream().anyMatch(StepNeeds::hasLanes));
+                steps.stream().anyMatch(StepNeeds::hasLanes),
+                steps.stream().allMatch(StepNeeds::suitsGrid));
     }
 
     /// A challenge keeps all topics and clients, because each of them may explain its result.
@@ -60,7 +64,14 @@ public record StepNeeds(
                 lesson.chapters().getFirst().steps().stream().anyMatch(StepNeeds::hasLanes)
                         || lesson.referencesOfResults().stream()
                                 .anyMatch(each -> each.sign() == Sign.ANSWER);
-        return new StepNeeds(List.of(), Set.of(), Set.of(), true, hasLanes);
+        return new StepNeeds(
+                List.of(),
+                Set.of(),
+                Set.of(),
+                true,
+                hasLanes,
+                lesson.chapters().getFirst().steps().stream().allMatch(StepNeeds::suitsGrid)
+                        && lesson.referencesOfResults().stream().allMatch(GridStage::shows));
     }
 
     /// These needs of a last step, with those of what the student tries after it.
@@ -72,7 +83,13 @@ public record StepNeeds(
                 .forEach(action -> more.addAll(things(action)));
         boolean namesAnswer =
                 trial.references().stream().anyMatch(each -> each.sign() == Sign.ANSWER);
-        return new StepNeeds(earlier, more, later, showsClosed, hasLanes || namesAnswer);
+        return new StepNeeds(
+                earlier,
+                more,
+                later,
+                showsClosed,
+                hasLanes || namesAnswer,
+                suitsGrid && trial.references().stream().allMatch(GridStage::shows));
     }
 
     private static boolean isOfAnyClient(Reference reference) {
@@ -164,6 +181,22 @@ public record StepNeeds(
 
     private static List<Subject> client(String name, Stream<String> topics) {
         return Stream.concat(client(name).stream(), topics.map(Subject.OfTopic::new)).toList();
+    }
+
+    private static boolean suitsGrid(Step step) {
+        boolean asksForOffset =
+                switch (step.question()) {
+                    case Question.OfNumber question -> !question.offsets().isEmpty();
+                    case Question.OfChoice question ->
+                            question.choices().stream()
+                                    .flatMap(choice -> Stream.ofNullable(choice.place()))
+                                    .flatMap(place -> Stream.ofNullable(place.spot()))
+                                    .anyMatch(Spot::isOffset);
+                    case null, default -> false;
+                };
+        return !asksForOffset
+                && !hasLanes(step)
+                && step.guidance().references().stream().allMatch(GridStage::shows);
     }
 
     private static boolean hasLanes(Step step) {

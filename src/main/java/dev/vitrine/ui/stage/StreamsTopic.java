@@ -13,6 +13,7 @@ import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
 import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogElements;
 import dev.vitrine.ui.log.LogRow;
 import dev.vitrine.ui.log.LogTrack;
 import dev.vitrine.ui.log.OffsetWindow;
@@ -100,6 +101,6 @@ record StreamsTopic(
                         row,
                         new LogTrack(drawing, input.palette(), cells, window, CARD, new Signs()));
         drawn.draw(input.highlight());
-        new StageLogElements(drawn).add(false);
+        new LogElements(drawn).add(false);
     }
 }

@@ -56,7 +56,12 @@ final class TurnButtons {
         return null;
     }
 
+    /// Without buttons the line names the topics that are left out.
     static void draw(DrawingBuilder drawing, StageContent content, Box place) {
+        if (!areDrawn(content)) {
+            content.leftOut().draw(drawing, place);
+            return;
+        }
         List<Action> turn = content.options().turn();
         Map<Integer, String> texts = new LinkedHashMap<>();
         double width = -GAP;
@@ -67,6 +72,15 @@ final class TurnButtons {
                 width += width(drawing, text) + GAP;
             }
         }
+        for (TurnControl control : ofConsumers(content)) {
+            String name = TurnControl.nameOf(control.client());
+            String text =
+                    content.snapshot().client(control.client()) == null
+                            ? control.words()
+                            : name + ": " + control.words();
+            texts.put(control.index(), text);
+            width += width(drawing, text) + GAP;
+        }
         double x = Math.round(place.centreX() - width / 2);
         for (Map.Entry<Integer, String> each : texts.entrySet()) {
             int index = each.getKey();
@@ -76,7 +90,15 @@ final class TurnButtons {
     }
 
     static boolean areDrawn(StageContent content) {
-        return content.options().turn().stream().anyMatch(action -> isHere(action, content));
+        return content.options().turn().stream().anyMatch(action -> isHere(action, content))
+                || !ofConsumers(content).isEmpty();
+    }
+
+    /// In the grid a consumer's card has no room for a button.
+    private static List<TurnControl> ofConsumers(StageContent content) {
+        return TurnControl.of(content.options(), content.snapshot()).stream()
+                .filter(control -> content.isGrid() && !control.produces())
+                .toList();
     }
 
     /// Whether neither a broker's nor a client's card has a button for it.
@@ -178,7 +200,11 @@ final class TurnButtons {
         drawing.labelCentred(
                 box.centreX(), box.centreY(), text, TextStyle.STRONG, Tint.of(Ink.ON_ACCENT), fill);
         DrawingAction press = new DrawingAction(Verb.TURN, index);
-        boolean breaks = action instanceof Action.Break || action instanceof Action.DeleteTopic;
+        boolean breaks =
+                action instanceof Action.Break
+                        || action instanceof Action.DeleteTopic
+                        || action instanceof Action.StopClient
+                        || action instanceof Action.CrashClient;
         Pulsing.Effect effect = breaks ? Pulsing.Effect.STOPS : Pulsing.Effect.STARTS;
         drawing.add(
                 new DrawnElement(

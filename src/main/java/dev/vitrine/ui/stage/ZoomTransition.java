@@ -2,7 +2,9 @@ package dev.vitrine.ui.stage;
 
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.theme.Tint;
 
 import java.util.ArrayList;
@@ -30,12 +32,20 @@ final class ZoomTransition {
 
     private static final double RADIUS = 12;
 
+    /// The stage before or after the transition.
+    record End(Drawing drawing, Arrangement arrangement) {
+
+        static End of(StageDrawing stage, DrawingInput input, TextMeasure measure) {
+            return new End(stage.at(input, List.of(), measure), stage.arrangement());
+        }
+    }
+
     private ZoomTransition() {}
 
     /// The drawing during the transition.
     ///
     /// @param way the share of the time, 0 to 1
-    static Drawing between(StageDrawing here, StageDrawing there, double way) {
+    static Drawing between(End here, End there, double way) {
         double moved = StageMotion.eased((way - FADING) / (1 - 2 * FADING));
         List<Shape> shapes = new ArrayList<>();
         Set<Shape> ofHere = new HashSet<>(here.drawing().shapes());
@@ -60,15 +70,11 @@ final class ZoomTransition {
 
     /// What is the same on both levels, and the moving cards.
     private static void common(
-            StageDrawing here,
-            StageDrawing there,
-            Set<Shape> ofHere,
-            double moved,
-            List<Shape> into) {
+            End here, End there, Set<Shape> ofHere, double moved, List<Shape> into) {
         Map<Box, Box> homes = new HashMap<>();
-        int cards = Math.min(here.geometry().cards().size(), there.geometry().cards().size());
+        int cards = Math.min(here.arrangement().cards().size(), there.arrangement().cards().size());
         for (int i = 0; i < cards; i++) {
-            homes.put(there.geometry().cards().get(i), here.geometry().cards().get(i));
+            homes.put(there.arrangement().cards().get(i), here.arrangement().cards().get(i));
         }
         for (Shape shape : there.drawing().shapes()) {
             if (shape instanceof Shape.Plate plate && homes.containsKey(plate.box())) {
@@ -88,11 +94,12 @@ final class ZoomTransition {
     }
 
     /// Names that are in different places on the two levels.
-    private static void names(
-            StageDrawing here, StageDrawing there, double moved, List<Shape> into) {
-        for (int i = 0; i < Math.min(here.names().size(), there.names().size()); i++) {
-            CardHeader.Name was = here.names().get(i);
-            CardHeader.Name is = there.names().get(i);
+    private static void names(End here, End there, double moved, List<Shape> into) {
+        for (int i = 0;
+                i < Math.min(here.arrangement().names().size(), there.arrangement().names().size());
+                i++) {
+            CardHeader.Name was = here.arrangement().names().get(i);
+            CardHeader.Name is = there.arrangement().names().get(i);
             if (!was.equals(is)) {
                 CardHeader.Name name = was.towards(is, moved);
                 into.addAll(List.of(name.light(), name.label()));
@@ -101,10 +108,12 @@ final class ZoomTransition {
     }
 
     /// What is only on one level and does not move.
-    private static List<Shape> only(StageDrawing one, Set<Shape> other) {
-        Set<Box> cards = new HashSet<>(one.geometry().cards());
+    private static List<Shape> only(End one, Set<Shape> other) {
+        Set<Box> cards = new HashSet<>(one.arrangement().cards());
         Set<Shape> names = new HashSet<>();
-        one.names().forEach(name -> names.addAll(List.of(name.label(), name.light())));
+        one.arrangement()
+                .names()
+                .forEach(name -> names.addAll(List.of(name.label(), name.light())));
         return one.drawing().shapes().stream()
                 .filter(shape -> !other.contains(shape) && !names.contains(shape))
                 .filter(shape ->
@@ -113,13 +122,14 @@ final class ZoomTransition {
     }
 
     /// Each replica in its old look, and above it, fading in, in its new one.
-    private static void replicas(
-            StageDrawing here, StageDrawing there, double way, double moved, List<Shape> into) {
+    private static void replicas(End here, End there, double way, double moved, List<Shape> into) {
         Map<String, ReplicaShape> before = new HashMap<>();
-        here.replicaShapes().forEach(replicaShape -> before.put(replicaShape.id(), replicaShape));
+        here.arrangement()
+                .replicaShapes()
+                .forEach(replicaShape -> before.put(replicaShape.id(), replicaShape));
         List<Shape> old = new ArrayList<>();
         List<Shape> fresh = new ArrayList<>();
-        for (ReplicaShape replicaShape : there.replicaShapes()) {
+        for (ReplicaShape replicaShape : there.arrangement().replicaShapes()) {
             ReplicaShape was = before.get(replicaShape.id());
             if (was != null) {
                 Box box = was.box().towards(replicaShape.box(), moved);

@@ -17,6 +17,7 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.handout.Figure;
 import dev.vitrine.ui.handout.LessonTranscript;
 import dev.vitrine.ui.run.StillRecords;
@@ -25,7 +26,6 @@ import dev.vitrine.ui.sides.SidesLayout;
 import dev.vitrine.ui.stage.StageLayout;
 import dev.vitrine.ui.stage.StageOptions;
 import dev.vitrine.ui.stage.StepNeeds;
-import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Theme;
 

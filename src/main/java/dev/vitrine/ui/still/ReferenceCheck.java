@@ -1,5 +1,6 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Reference;
@@ -17,18 +18,39 @@ import dev.vitrine.ui.stage.NamedElements;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
 import dev.vitrine.ui.theme.Theme;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// Checks that the stage shows what a text refers to, at each moment at which the student reads
-/// that text, and the places that answer a question.
+/// that text, and the places that answer a question. It also measures each picture.
 public final class ReferenceCheck extends StillLesson {
     private static final Format LAPTOP = new Format(1_280, 720, Theme.LIGHT, false);
     private static final Format PROJECTOR = new Format(1_280, 720, Theme.LIGHT, true);
 
     private final String where;
-    private final Consumer<String> unseen;
+    private final boolean isProjector;
+    private final Findings findings;
+
+    /// The picture before, in the same chapter; null for none.
+    private @Nullable StageMeasure before;
+
+    /// Gets what the check finds.
+    @FunctionalInterface
+    public interface Findings {
+        /// A reference or a place to click that the stage does not show.
+        void unseen(String sentence);
+
+        /// Something overlaps, touches or is crossed by a wire.
+        default void crowded(String sentence) {}
+
+        /// Something has moved without a cause.
+        default void jumped(String sentence) {}
+
+        /// The number of labels in a picture on the laptop, without records and offsets.
+        default void labels(String moment, int count) {}
+    }
 
     private ReferenceCheck(
             Audience next,
@@ -36,30 +58,30 @@ public final class ReferenceCheck extends StillLesson {
             SnapshotFeed feed,
             LessonLibrary library,
             Format format,
-            Consumer<String> unseen) {
+            Findings findings) {
         super(next, player, feed, library, format);
         this.where =
                 format.isLecture()
                         ? "on a projector"
                         : "at " + format.width() + "x" + format.height();
-        this.unseen = unseen;
+        this.findings = findings;
+        this.isProjector = format.isLecture();
     }
 
     /// Plays a lesson, and checks it on a small laptop and on a projector.
     ///
     /// @param feed has all events of the player's cluster
     /// @param library in the language of the lesson
-    /// @param unseen gets a sentence for each reference that fails
     public static Outcome play(
             Player player,
             Audience audience,
             SnapshotFeed feed,
             LessonLibrary library,
-            Consumer<String> unseen)
+            Findings findings)
             throws InterruptedException {
         try (StillLesson projector =
-                new ReferenceCheck(audience, player, feed, library, PROJECTOR, unseen)) {
-            return playOnLaptop(player, projector, feed, library, unseen);
+                new ReferenceCheck(audience, player, feed, library, PROJECTOR, findings)) {
+            return playOnLaptop(player, projector, feed, library, findings);
         }
     }
 
@@ -69,17 +91,33 @@ public final class ReferenceCheck extends StillLesson {
             Audience audience,
             SnapshotFeed feed,
             LessonLibrary library,
-            Consumer<String> unseen)
+            Findings findings)
             throws InterruptedException {
         try (StillLesson laptop =
-                new ReferenceCheck(audience, player, feed, library, LAPTOP, unseen)) {
+                new ReferenceCheck(audience, player, feed, library, LAPTOP, findings)) {
             return player.play(laptop);
         }
     }
 
     @Override
     void lookAt(String name, StillWindow window) {
-        HeadlessDrawing.of(() -> problems(name, window)).forEach(unseen);
+        HeadlessDrawing.of(() -> problems(name, window)).forEach(findings::unseen);
+        StageMeasure now = new StageMeasure(HeadlessDrawing.of(() -> window.stage().drawing()));
+        String moment = "In step %s %s, ".formatted(name, where);
+        now.faults().forEach(fault -> findings.crowded(moment + fault + "."));
+        if (before != null) {
+            now.jumpSince(before).ifPresent(jump -> findings.jumped(moment + jump + "."));
+        }
+        if (!isProjector) {
+            findings.labels(name, now.labels());
+        }
+        before = now;
+    }
+
+    @Override
+    public void onChapter(int number, Lesson.Chapter chapter) {
+        super.onChapter(number, chapter);
+        before = null;
     }
 
     private List<String> problems(String name, StillWindow window) {
@@ -88,17 +126,18 @@ public final class ReferenceCheck extends StillLesson {
         double scale = stage.getLocalToSceneTransform().getMxx();
         List<String> problems = new ArrayList<>();
         for (Reference each : window.model().shownReferences()) {
-            NamedElements.of(each, stage.drawing().elements())
-                    .problem(visible, scale)
+            NamedElements named = NamedElements.of(each, stage.drawing().elements());
+            named.problem(visible, scale)
                     .ifPresent(problem ->
                             problems.add(
-                                    "Step %s refers to \"%s\" (%s), but %s %s."
+                                    "Step %s refers to \"%s\" (%s), but %s %s. %s"
                                             .formatted(
                                                     name,
                                                     each.phrase(),
                                                     each.address(),
                                                     where,
-                                                    problem)));
+                                                    problem,
+                                                    named.advice(stage.drawing().elements()))));
         }
         ShownQuestion asked = window.model().questionProperty().get();
         if (asked != null && asked.waits()) {

@@ -3,8 +3,8 @@ package dev.vitrine.ui.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.model.Catalogue.Progress;
-import dev.vitrine.ui.stage.ZoomLevel;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -21,6 +21,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.stage.RecordContents;
@@ -102,6 +103,7 @@ class ClientSignsTest {
                 Fx.on(() -> {
                     StageLayout stage = new StageLayout();
                     stage.setContents(sent);
+                    stage.setNeeds(Exhibit.NEEDS_CARDS);
                     stage.setReceived((_, _, _) -> received);
                     stage.setOptions(
                             new StageOptions(true, terms, List.of(), actions, references, null));

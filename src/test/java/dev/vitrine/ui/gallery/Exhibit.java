@@ -1,17 +1,21 @@
 package dev.vitrine.ui.gallery;
 
+import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
+import dev.vitrine.ui.stage.StepNeeds;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.image.Image;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// One picture of the gallery.
@@ -41,6 +45,20 @@ public record Exhibit(
             double height) {
         return new Exhibit(
                 source, name, words, script.snapshot(), script.nowMs(), selection, width, height);
+    }
+
+    /// The needs of a step that refers to a sign which only the brokers' cards have.
+    public static final StepNeeds NEEDS_CARDS =
+            new StepNeeds(List.of(), Set.of(), Set.of(), true, false, false);
+
+    /// A stage on which the user has opened the row of `orders-0`.
+    ///
+    /// @param level null for the closest one at which everything fits
+    public static StageLayout opened(@Nullable ZoomLevel level) {
+        StageLayout stage = new StageLayout();
+        stage.open(new TopicPartition("orders", 0));
+        stage.choose(level);
+        return stage;
     }
 
     /// The last moment of a script on the stage, at a zoom level.

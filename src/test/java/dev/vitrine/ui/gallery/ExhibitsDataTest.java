@@ -9,6 +9,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextMeasure;
 import dev.vitrine.ui.theme.Theme;

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.ui.Enlarging;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.gallery.LayoutFaults.Fault;
-import dev.vitrine.ui.gallery.LayoutFaults.Kind;
+import dev.vitrine.ui.draw.LayoutFaults;
+import dev.vitrine.ui.draw.LayoutFaults.Fault;
+import dev.vitrine.ui.draw.LayoutFaults.Kind;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,9 +27,9 @@ class ExhibitsFitTest {
     /// Faults that are accepted. An entry that matches no fault fails the test.
     private static final List<Known> KNOWN =
             List.of(
-                    // In the middle of a change of the zoom level, cards and rows pass each other.
-                    new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "broker-"),
-                    new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "replica-"));
+                    // In the middle of a change of the zoom level, buttons pass each other.
+                    new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "kill-"),
+                    new Known("stage-underway", Kind.ELEMENTS_OVERLAP, "pause-"));
 
     /// @param what how the fault's description starts
     private record Known(String exhibit, Kind kind, String what) {

@@ -3,15 +3,20 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
 import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingSource.Gesture;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.LayoutFaults;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.log.RecordLink;
 import dev.vitrine.ui.stage.StageButton;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
@@ -52,16 +57,23 @@ class ExploredStageTest {
     void smallCellLeadsToItsRecord() {
         orders(6);
         stage.choose(ZoomLevel.LANES);
-        Drawing drawing = draw(700, 630, null);
-        Box cell = Objects.requireNonNull(drawing.element("square-orders-1@2-4")).bounds();
+        Drawing drawing = draw(1_000, 630, null);
+        Box cell = Objects.requireNonNull(drawing.element("cell-orders-1@2-4")).bounds();
+        DrawnElement found = Objects.requireNonNull(drawing.at(cell.centreX(), cell.centreY()));
+        assertThat(found.subject()).isEqualTo(new Subject.OfReplica("orders", 1, 2));
+        assertThat(((SignMeaning) found.value()).offsets()).isEqualTo(new Range(4, 5));
 
+        stage.open(new TopicPartition("orders", 1));
+        stage.choose(ZoomLevel.LANES);
+        drawing = draw(700, 630, null);
+        cell = Objects.requireNonNull(drawing.element("square-orders-1@2-4")).bounds();
         assertThat(Objects.requireNonNull(drawing.at(cell.centreX(), cell.centreY())).value())
                 .isEqualTo(
                         new RecordLink(new RecordPlace(new TopicPartition("orders", 1), 2, 4, 0)));
     }
 
     @ParameterizedTest
-    @CsvSource({"1, RECORDS", "3, LANES", "6, LANES", "12, LANES"})
+    @CsvSource({"1, RECORDS", "3, RECORDS", "6, RECORDS", "10, RECORDS"})
     void recordsHaveNamesOnALaptop(int partitions, ZoomLevel level) {
         orders(partitions);
         Drawing drawing = draw(1_334, 630, null);
@@ -74,7 +86,7 @@ class ExploredStageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1052, 630", "1052, 445", "676, 360", "600, 260"})
+    @CsvSource({"1052, 630", "1052, 445"})
     void twelvePartitionsKeepTheirLogsOnASmallStage(double width, double height) {
         orders(12);
         Drawing drawing = draw(width, height, null);
@@ -84,16 +96,88 @@ class ExploredStageTest {
                 .hasSize(36);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1", "6"})
-    void clickOnTheNameOfATopicSelectsTheTopic(int partitions) {
-        orders(partitions);
+    @Test
+    void clickOnTheNameOfATopicSelectsTheTopic() {
+        orders(6);
+        Drawing grid = draw(1_334, 630, null);
+        Box heading = Objects.requireNonNull(grid.element("topic-orders")).bounds();
+        assertThat(grid.at(heading.centreX(), heading.centreY()).subject())
+                .isEqualTo(new Subject.OfTopic("orders"));
+
+        stage.open(new TopicPartition("orders", 0));
         Drawing drawing = draw(1_334, 630, null);
         Box name = Objects.requireNonNull(drawing.element("topic-orders-0@2")).bounds();
         assertThat(drawing.at(name.centreX(), name.centreY()).subject())
                 .isEqualTo(new Subject.OfTopic("orders"));
         assertThat(drawing.at(name.right() + 4, name.centreY()).subject())
                 .isEqualTo(new Subject.OfReplica("orders", 0, 2));
+    }
+
+    @Test
+    void aRowOpensIntoThePictureOfItsPartitionAndClosesAgain() {
+        orders(3);
+        assertThat(
+                        stage.pressed(
+                                Objects.requireNonNull(
+                                        draw(1_334, 630, null).element("row-orders-1"))))
+                .isTrue();
+        Drawing opened = draw(1_334, 630, null);
+        assertThat(replicas(opened))
+                .containsExactly("replica-orders-1@1", "replica-orders-1@2", "replica-orders-1@3");
+        assertThat(LayoutFaults.of(opened, 1_334, 630, 1)).isEmpty();
+
+        assertThat(stage.pressed(Objects.requireNonNull(opened.element("all-partitions"))))
+                .isTrue();
+        assertThat(replicas(draw(1_334, 630, null))).hasSize(9);
+    }
+
+    @Test
+    void aConsumerCountsAllItsPartitionsAlsoWhenOneIsOpened() {
+        orders(3);
+        script.consumer("cook", "orders", "kitchen");
+        script.consumed("cook", 4);
+        stage.open(new TopicPartition("orders", 1));
+
+        assertThat(draw(1_334, 630, null).labels())
+                .extracting(Shape.Label::text)
+                .contains("has read 4 of 15");
+    }
+
+    @Test
+    void emptyPartitionsOfALargeTopicFoldIntoOneRow() {
+        script.topic("orders", Collections.nCopies(200, List.of(1, 2, 3)));
+        script.grow("orders", 117, 5);
+        Drawing drawing = draw(1_334, 630, null);
+        assertThat(replicas(drawing))
+                .hasSize(3)
+                .allMatch(id -> id.startsWith("replica-orders-117@"));
+        assertThat(Objects.requireNonNull(drawing.element("folded-orders")).text())
+                .isEqualTo("199 empty");
+    }
+
+    @Test
+    void theGridScrollsToANewSelectionAndKeepsItsHeadings() {
+        orders(100);
+        Box heading = Objects.requireNonNull(draw(1_334, 630, null).element("broker-2")).bounds();
+        Drawing scrolled = draw(1_334, 630, new Subject.OfPartition("orders", 60));
+        assertThat(replicas(scrolled))
+                .contains("replica-orders-60@1")
+                .doesNotContain("replica-orders-0@1");
+        assertThat(Objects.requireNonNull(scrolled.element("broker-2")).bounds())
+                .isEqualTo(heading);
+        assertThat(Objects.requireNonNull(scrolled.element("rows-above")).text())
+                .isEqualTo("60 above");
+
+        stage.moved(new Gesture(Gesture.Kind.END, 0, 0, 0, 0));
+        assertThat(replicas(draw(1_334, 630, new Subject.OfPartition("orders", 60))))
+                .contains("replica-orders-99@1");
+    }
+
+    private static List<String> replicas(Drawing drawing) {
+        return drawing.elements().stream()
+                .filter(each -> each.role() == DrawnElement.Role.REPLICA)
+                .map(DrawnElement::id)
+                .toList();
     }
 
     @Test
@@ -126,10 +210,13 @@ class ExploredStageTest {
     }
 
     @Test
-    void inSyncReplicasHaveTheirSignWhereThereIsRoom() {
+    void theInSyncReplicasAreCountedOnceForARowThatLacksOne() {
         orders(3);
-        assertThat(draw(1_334, 630, null).element("isr-orders-0@2")).isNotNull();
-        assertThat(draw(1_334, 400, null).element("isr-orders-0@2")).isNull();
+        script.partition("orders", 1, List.of(1, 3), 1);
+        Drawing drawing = draw(1_334, 630, null);
+        assertThat(drawing.element("isr-orders-0")).isNull();
+        assertThat(Objects.requireNonNull(drawing.element("isr-orders-1")).text())
+                .isEqualTo("2 of 3 in sync");
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.Ending;
-import dev.vitrine.ui.stage.ZoomLevel;
+import dev.vitrine.ui.grid.ZoomLevel;
 
 import java.util.List;
 

@@ -10,9 +10,8 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Theme;
 
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.awt.image.BufferedImage;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +31,7 @@ class GreyStatesTest {
     private static final double APART_MIN = 12;
 
     private static final double WIDTH = 1_280;
+    private static final double WORD_WIDTH = 64;
 
     /// The broker that has the replica of each topic in this state.
     private static final Map<String, Integer> STATES = states();
@@ -47,9 +46,7 @@ class GreyStatesTest {
     }
 
     /// A topic for each hue, its one partition in each state on another broker.
-    ///
-    /// @param more additional partitions, for the smallest glyphs
-    private static ClusterScript tape(int more) {
+    private static ClusterScript tape() {
         ClusterScript script = new ClusterScript();
         script.nodes(4);
         script.controller(1, 1);
@@ -58,13 +55,7 @@ class GreyStatesTest {
             script.topic("t" + hue, List.of(replicas));
             script.grow("t" + hue, 0, 20);
         }
-        List<List<Integer>> others = new ArrayList<>();
-        for (int number = 0; number < more; number++) {
-            others.add(replicas);
-        }
-        if (more > 0) {
-            script.topic("more", others);
-        }
+
         script.end(4, Event.Ending.KILLED);
         for (int hue = 0; hue < Ink.HUES; hue++) {
             script.partition("t" + hue, 0, List.of(1, 2), 1);
@@ -107,17 +98,6 @@ class GreyStatesTest {
         Box replica(int hue, int node) {
             String id = "replica-t" + hue + "-0@" + node;
             return Objects.requireNonNull(drawing.element(id), id).bounds();
-        }
-
-        /// The first shape of a kind in a row.
-        <S extends Shape> Box first(Class<S> kind, Box row) {
-            return drawing.shapes().stream()
-                    .filter(kind::isInstance)
-                    .map(Shape::bounds)
-                    .filter(box -> box.height() < 2 * row.height())
-                    .filter(box -> row.contains(box.centreX(), box.centreY()))
-                    .findFirst()
-                    .orElseThrow();
         }
 
         private double grey(double x, double y) {
@@ -166,37 +146,35 @@ class GreyStatesTest {
 
     @ParameterizedTest
     @EnumSource(Theme.class)
-    void glyphsInDifferentStatesDifferInGrey(Theme theme) {
-        Seen seen = Seen.of(tape(0), ZoomLevel.MATRIX, theme, 800);
-        assertThat(seen.replica(0, 1).width()).isEqualTo(16);
+    void dotsInDifferentStatesDifferInGrey(Theme theme) {
+        Seen seen = Seen.of(tape(), ZoomLevel.MATRIX, theme, 800);
+        assertThat(seen.replica(0, 1).width()).isEqualTo(14);
         assertApart(seen, theme, seen::apart);
     }
 
-    @ParameterizedTest
-    @EnumSource(Theme.class)
-    void theSmallestGlyphsInDifferentStatesDifferInGrey(Theme theme) {
-        Seen seen = Seen.of(tape(600), ZoomLevel.MATRIX, theme, 420);
-        assertThat(seen.replica(0, 1).width()).isEqualTo(7);
-        assertApart(seen, theme, seen::apart);
-    }
-
-    /// By the sign of its part, or by its log.
+    /// By the look of its cell, or by its words.
     @ParameterizedTest
     @EnumSource(Theme.class)
     void rowsInDifferentStatesDifferInGrey(Theme theme) {
         for (ZoomLevel level : List.of(ZoomLevel.ROWS, ZoomLevel.LANES)) {
-            Seen seen = Seen.of(tape(0), level, theme, 1_200);
+            Seen seen = Seen.of(tape(), level, theme, 1_200);
             assertApart(
                     seen,
                     theme,
                     (one, other) ->
                             Math.max(
-                                    seen.apart(
-                                            seen.first(Shape.Plate.class, one),
-                                            seen.first(Shape.Plate.class, other)),
-                                    seen.apart(
-                                            seen.first(Shape.Cells.class, one),
-                                            seen.first(Shape.Cells.class, other))));
+                                    seen.apart(half(one, 0), half(other, 0)),
+                                    seen.apart(half(one, 1), half(other, 1))));
         }
+    }
+
+    /// The beginning of its upper half, or its lower half. A tall row has words above its cells.
+    private static Box half(Box replica, int index) {
+        double height = replica.height() / 2;
+        return new Box(
+                replica.x(),
+                replica.y() + index * height,
+                index == 0 ? WORD_WIDTH : replica.width(),
+                height);
     }
 }

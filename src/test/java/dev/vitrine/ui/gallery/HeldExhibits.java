@@ -2,7 +2,7 @@ package dev.vitrine.ui.gallery;
 
 import dev.vitrine.event.Event;
 import dev.vitrine.projection.snapshot.Subject;
-import dev.vitrine.ui.stage.ZoomLevel;
+import dev.vitrine.ui.grid.ZoomLevel;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,14 +25,12 @@ final class HeldExhibits {
 
     static List<Exhibit> all() {
         return List.of(
-                exhibit(
-                        ZoomLevel.LANES,
+                opened(
                         "held",
                         "Produce is held at broker 1, its queue counted; a Fetch is delayed",
                         held(3, 9),
                         new Subject.OfFrame(1)),
-                exhibit(
-                        ZoomLevel.ROWS,
+                opened(
                         "held-between-brokers",
                         "Followers' fetches are held, one answer is delayed",
                         betweenBrokers(),
@@ -40,7 +38,7 @@ final class HeldExhibits {
                 exhibit(
                         ZoomLevel.MATRIX,
                         "held-many-brokers",
-                        "Where wires are trunks, the frames that wait at a broker are counted",
+                        "In the grid, the frames that wait at a broker are counted",
                         held(8, 5),
                         null));
     }
@@ -53,6 +51,18 @@ final class HeldExhibits {
             ClusterScript script,
             @Nullable Subject selection) {
         return Exhibit.ofStage(level, name, words, script, selection, WIDTH, HEIGHT);
+    }
+
+    private static Exhibit opened(
+            String name, String words, ClusterScript script, @Nullable Subject selection) {
+        return Exhibit.of(
+                () -> Exhibit.opened(ZoomLevel.LANES),
+                name,
+                words,
+                script,
+                selection,
+                WIDTH,
+                HEIGHT);
     }
 
     /// Brokers with a topic of three partitions, two producers and a group.

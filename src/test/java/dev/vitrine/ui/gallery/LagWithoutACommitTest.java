@@ -100,7 +100,9 @@ class LagWithoutACommitTest {
 
     @Test
     void everyViewShowsThatNothingIsCommitted() {
-        Drawing stage = draw(new StageLayout());
+        assertThat(element(draw(new StageLayout()), "committed-orders-0-billing").text())
+                .isEqualTo("nothing committed");
+        Drawing stage = draw(Exhibit.opened(null));
         assertThat(element(stage, "group-billing").tip())
                 .endsWith("lag –, no offset committed yet");
         assertThat(element(stage, "member-" + MEMBER.memberId()).tip())

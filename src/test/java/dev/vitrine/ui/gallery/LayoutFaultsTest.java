@@ -6,10 +6,11 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.DrawnElement.Role;
+import dev.vitrine.ui.draw.LayoutFaults;
+import dev.vitrine.ui.draw.LayoutFaults.Fault;
+import dev.vitrine.ui.draw.LayoutFaults.Kind;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.gallery.LayoutFaults.Fault;
-import dev.vitrine.ui.gallery.LayoutFaults.Kind;
 import dev.vitrine.ui.theme.Ink;
 import dev.vitrine.ui.theme.Tint;
 

@@ -6,8 +6,8 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.TextMeasure;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 
 /// The stage during a transition to the next less detailed zoom level, frozen.
 ///

@@ -158,7 +158,10 @@ class ReadersOnTheStageTest {
         for (int broker : List.of(2, 4, 5)) {
             shop.connect("accounting", broker, "apache-kafka-java");
         }
-        Drawing drawing = draw(shop);
+        StageLayout stage = new StageLayout();
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        stage.setNeeds(Exhibit.NEEDS_CARDS);
+        Drawing drawing = draw(shop, stage);
         List<Shape.Wire> wires =
                 drawing.shapes().stream()
                         .filter(Shape.Wire.class::isInstance)

@@ -12,16 +12,25 @@ import org.junit.jupiter.api.Test;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// The width of the cells while a log of a lesson grows.
 class RecordWidthTest {
     private static double width(int records) {
+        return width(records, Map.of());
+    }
+
+    /// @param settings of its producer; empty for none
+    private static double width(int records, Map<String, String> settings) {
         ClusterScript script = new ClusterScript();
         script.nodes(1);
         script.topic("orders", List.of(List.of(1)));
         script.grow("orders", 0, records);
+        if (!settings.isEmpty()) {
+            script.producer("shop", "orders", settings);
+        }
         Exhibit exhibit = Exhibit.of(StageLayout::new, "", "", script, null, 1_108, 462);
         StageLayout stage = new StageLayout();
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
@@ -39,5 +48,13 @@ class RecordWidthTest {
         assertThat(widths.stream().distinct()).hasSizeLessThanOrEqualTo(4);
         assertThat(width(16)).isLessThan(width(15)).isGreaterThan(width(20));
         assertThat(width(21)).isEqualTo(width(20));
+    }
+
+    @Test
+    void cellsKeepTheirSizeWhileAProducerSendsByItself() {
+        Map<String, String> rate = Map.of("rate", "1 rec/s");
+
+        assertThat(IntStream.of(1, 8, 16, 21, 90).mapToObj(records -> width(records, rate)))
+                .containsOnly(width(1, rate));
     }
 }

@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.stage.StageLayout;
@@ -46,6 +47,8 @@ final class ReplicationSignsTest {
     private Drawing draw() {
         StageLayout stage = new StageLayout();
         stage.setContents(new CannedRecords());
+        stage.setNeeds(
+                script.snapshot().partitionsOfUsers().size() > 1 ? Exhibit.NEEDS_CARDS : null);
         stage.setOptions(new StageOptions(true, terms, List.of()));
         DrawingInput input =
                 new DrawingInput(

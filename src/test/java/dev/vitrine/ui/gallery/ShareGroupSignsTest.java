@@ -14,9 +14,9 @@ import dev.vitrine.event.TopicPartition;
 import dev.vitrine.projection.snapshot.ShareSpans;
 import dev.vitrine.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.view.groups.GroupsView;
 import dev.vitrine.ui.view.why.WhyView;
 

@@ -11,8 +11,8 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawingSource;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.logs.LogsView;
 import dev.vitrine.ui.view.quorum.QuorumView;
@@ -100,13 +100,13 @@ class SignElementsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "MATRIX | 1 | IN_SYNC     | follower · preferred, not leading",
-                "MATRIX | 2 | LEADER      | leader · L",
+                "MATRIX | 1 | IN_SYNC     | follower",
+                "MATRIX | 2 | LEADER      | leader",
                 "MATRIX | 3 | OUT_OF_SYNC | out of sync",
                 "MATRIX | 4 | GONE        | offline",
-                "ROWS   | 1 | IN_SYNC     | F · preferred, not leading",
-                "ROWS   | 2 | LEADER      | L · not committed",
-                "ROWS   | 3 | OUT_OF_SYNC | F · out of sync",
+                "ROWS   | 1 | IN_SYNC     | follower",
+                "ROWS   | 2 | LEADER      | leader",
+                "ROWS   | 3 | OUT_OF_SYNC | out of sync",
                 "ROWS   | 4 | GONE        | offline",
                 "LANES  | 1 | IN_SYNC     | F · preferred, not leading",
                 "LANES  | 2 | LEADER      | L · not committed",
@@ -122,18 +122,7 @@ class SignElementsTest {
 
     /// The letter and the hue are two signs of one thing: the legend explains the hue.
     @ParameterizedTest
-    @CsvSource({
-        "MATRIX, 1, follower",
-        "MATRIX, 2, leader",
-        "MATRIX, 3, out of sync",
-        "MATRIX, 4, offline",
-        "ROWS, 1, follower",
-        "ROWS, 2, leader",
-        "ROWS, 3, out of sync",
-        "LANES, 1, follower",
-        "LANES, 2, leader",
-        "LANES, 3, out of sync"
-    })
+    @CsvSource({"LANES, 1, follower", "LANES, 2, leader", "LANES, 3, out of sync"})
     void replicaLooksAsTheLegendSays(ZoomLevel level, int node, String meaning) {
         Drawing drawing = stage(level, eachInItsPart());
         Shape.Cells legend = besideWord(drawing, meaning);
@@ -180,9 +169,8 @@ class SignElementsTest {
         Drawing drawing = stage(level, script);
         String sign =
                 switch (level) {
-                    case MATRIX -> "";
-                    case ROWS, LANES -> "L · ";
-                    case RECORDS -> "leader · ";
+                    case LANES -> "L · ";
+                    case MATRIX, ROWS, RECORDS -> "leader · ";
                 };
         assertThat(replica(drawing, 2).text()).isEqualTo("orders-0 " + sign + "offline");
         assertThat(replica(drawing, 2).tip()).contains("leader until the controller elects");
@@ -200,12 +188,14 @@ class SignElementsTest {
     void lostAndTruncatedRecordsAreShown() {
         ClusterScript script = leaderDiedAhead();
         assertThat(replica(stage(ZoomLevel.LANES, script), 1).text()).contains("LOST");
-        assertThat(replica(stage(ZoomLevel.ROWS, script), 1).text()).contains("LOST");
+        assertThat(element(stage(ZoomLevel.ROWS, script), "lost-orders-0@1").text())
+                .isEqualTo("4 lost");
         script.start(1);
         script.emit(new Event.LogTruncated(1, script.nowMs(), "orders", 0, 10, 15));
         assertThat(replica(stage(ZoomLevel.LANES, script), 1).text())
                 .isEqualTo("orders-0 F · out of sync · preferred, not leading · LOST · cut off");
-        assertThat(replica(stage(ZoomLevel.ROWS, script), 1).text()).endsWith(" · cut off");
+        assertThat(element(stage(ZoomLevel.ROWS, script), "lost-orders-0@1").text())
+                .isEqualTo("4 lost");
         assertThat(replica(stage(ZoomLevel.LANES, script), 3).text()).isEqualTo("orders-0 F");
     }
 
@@ -237,7 +227,9 @@ class SignElementsTest {
         long until = script.nowMs() + 2_000;
         HeldExhibits.park(script, 2, 2, script.connection("web-clicks", 2), 0, 7, 231, until);
         script.pass(900);
-        Drawing drawing = stage(ZoomLevel.LANES, script);
+        assertThat(element(stage(ZoomLevel.LANES, script), "frames-at-1").text())
+                .isEqualTo("1 message waiting");
+        Drawing drawing = draw(Exhibit.opened(ZoomLevel.LANES), script);
         assertThat(element(drawing, "frame-1").state()).isEqualTo("HELD");
         assertThat(element(drawing, "frame-2").state()).isEqualTo("DELAYED");
     }

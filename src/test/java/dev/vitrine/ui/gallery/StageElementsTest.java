@@ -7,8 +7,8 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Palette;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
@@ -19,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +90,12 @@ class StageElementsTest {
                         .filter(each -> each.name().equals("acks-1-lost"))
                         .findFirst()
                         .orElseThrow();
-        Drawing scene = Canned.draw(StageLayout.at(ZoomLevel.LANES), cut, 1_440, 900);
+        StageLayout stage = new StageLayout();
+        cut.snapshot().partitionsOfUsers().stream()
+                .filter(each -> !each.lost().isEmpty())
+                .forEach(each -> stage.open(each.id()));
+        stage.choose(ZoomLevel.LANES);
+        Drawing scene = Canned.draw(stage, cut, 1_440, 900);
         List<Shape.Cells> lost =
                 scene.shapes().stream()
                         .filter(Shape.Cells.class::isInstance)
@@ -157,7 +161,7 @@ class StageElementsTest {
                 scene(exhibit, width, height, Theme.DARK).elements().stream()
                         .map(DrawnElement::id)
                         .toList();
-        assertThat(new HashSet<>(ids)).hasSameSizeAs(ids);
+        assertThat(ids).doesNotHaveDuplicates();
     }
 
     @Test
@@ -217,28 +221,15 @@ class StageElementsTest {
 
     @Test
     void partitionsWithoutRoomAreCounted() {
-        Drawing scene = scene(near(exhibit("nine-brokers")), 1_000, 560, Theme.DARK);
+        Exhibit nine = exhibit("nine-brokers");
+        Drawing scene = scene(nine, 1_000, 560, Theme.DARK);
         long shown =
                 scene.elements().stream()
-                        .filter(element -> element.role() == DrawnElement.Role.REPLICA)
-                        .filter(element -> element.id().endsWith("@1"))
-                        .count();
-        assertThat(shown).isLessThan(12);
-        assertThat(scene.labels())
-                .extracting(Shape.Label::text)
-                .contains("+ " + (12 - shown) + " healthy partitions");
-    }
-
-    private static Exhibit near(Exhibit exhibit) {
-        return new Exhibit(
-                () -> StageLayout.at(ZoomLevel.LANES),
-                exhibit.name(),
-                exhibit.text(),
-                exhibit.snapshot(),
-                exhibit.nowMs(),
-                exhibit.selection(),
-                exhibit.width(),
-                exhibit.height());
+                                .filter(element -> element.role() == DrawnElement.Role.REPLICA)
+                                .count()
+                        / 3;
+        assertThat(element(scene, "rows-below").text())
+                .isEqualTo(nine.snapshot().partitionsOfUsers().size() - shown + " below");
     }
 
     private static DrawnElement element(Drawing scene, String id) {

@@ -3,8 +3,8 @@ package dev.vitrine.ui.gallery;
 import dev.vitrine.event.Event;
 import dev.vitrine.event.Event.GroupMember;
 import dev.vitrine.event.TopicPartition;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -242,7 +242,7 @@ final class StageExhibits {
         return Exhibit.of(
                 () -> new MidTransition(ZoomLevel.ROWS, 260),
                 "underway",
-                "On the way from rows to glyphs",
+                "On the way from rows to dots",
                 script,
                 null,
                 1_000,

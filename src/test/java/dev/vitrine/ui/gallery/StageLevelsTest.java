@@ -3,8 +3,8 @@ package dev.vitrine.ui.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.projection.snapshot.Snapshot;
-import dev.vitrine.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
@@ -15,8 +15,8 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
@@ -101,32 +101,38 @@ class StageLevelsTest {
         return Objects.requireNonNull(drawing.element(id), id);
     }
 
-    @Test
-    void aMatrixHasAGlyphForEachReplicaInItsTrueState() {
-        StageLayout stage = new StageLayout();
-        Map<String, String> shown = replicas(draw(stage, TROUBLE, 0));
-        assertThat(stage.level()).isEqualTo(ZoomLevel.MATRIX);
+    @ParameterizedTest
+    @EnumSource(ZoomLevel.class)
+    void scrollingShowsEachReplicaInItsTrueState(ZoomLevel level) {
+        StageLayout stage = StageLayout.at(level);
+        Map<String, String> shown = new TreeMap<>();
+        DrawnElement more;
+        do {
+            Drawing page = draw(stage, TROUBLE, 0);
+            shown.putAll(replicas(page));
+            more = page.element("rows-below");
+        } while (more != null && stage.pressed(more));
         assertThat(shown).hasSize(StageExhibits.PARTITIONS * 3);
         assertThat(shown).isEqualTo(truth(TROUBLE.snapshot()));
     }
 
     @Test
-    void glyphsDoNotOverlapAndLieOnTheirBrokersCards() {
+    void dotsDoNotOverlapAndLieInTheirBrokersColumns() {
         Drawing drawing = draw(ZoomLevel.MATRIX, TROUBLE);
-        List<DrawnElement> glyphs =
+        List<DrawnElement> dots =
                 drawing.elements().stream()
                         .filter(element -> element.role() == DrawnElement.Role.REPLICA)
                         .toList();
-        for (int i = 0; i < glyphs.size(); i++) {
-            DrawnElement one = glyphs.get(i);
+        for (int i = 0; i < dots.size(); i++) {
+            DrawnElement one = dots.get(i);
             Box card =
                     element(drawing, "broker-" + one.id().substring(one.id().indexOf('@') + 1))
                             .bounds();
             assertThat(card.contains(one.bounds().x(), one.bounds().y())).isTrue();
             assertThat(one.bounds().right()).isLessThan(card.right());
             assertThat(one.bounds().bottom()).isLessThan(card.bottom());
-            for (int j = i + 1; j < glyphs.size(); j++) {
-                assertThat(one.bounds().overlaps(glyphs.get(j).bounds())).isFalse();
+            for (int j = i + 1; j < dots.size(); j++) {
+                assertThat(one.bounds().overlaps(dots.get(j).bounds())).isFalse();
             }
         }
     }
@@ -141,52 +147,34 @@ class StageLevelsTest {
     @EnumSource(
             value = ZoomLevel.class,
             names = {"ROWS", "LANES"})
-    void whatHasNoRowIsCountedAndTroubleHasARowFirst(ZoomLevel level) {
-        Drawing drawing = draw(level, TROUBLE);
-        Map<String, String> truth = truth(TROUBLE.snapshot());
+    @Test
+    void whatIsNotInViewIsCountedWithItsTrouble() {
+        Drawing drawing = draw(ZoomLevel.ROWS, TROUBLE);
         Map<String, String> shown = replicas(drawing);
-        assertThat(truth).containsAllEntriesOf(shown);
-        for (NodeView node : TROUBLE.snapshot().nodes()) {
-            List<PartitionView> here =
-                    TROUBLE.snapshot().partitions().stream()
-                            .filter(each -> each.replicas().contains(node.id()))
-                            .toList();
-            long rows = shown.keySet().stream().filter(id -> id.endsWith("@" + node.id())).count();
-            long troubled = here.stream().filter(StageLevelsTest::isInTrouble).count();
-            long healthyRows =
-                    here.stream()
-                            .filter(each -> shown.containsKey(id(each, node)))
-                            .filter(each -> !isInTrouble(each))
-                            .count();
-            assertThat(healthyRows).isEqualTo(Math.max(0, rows - troubled));
-            long hiddenTrouble = troubled - (rows - healthyRows);
-            long hiddenHealthy = here.size() - rows - hiddenTrouble;
-            assertThat(element(drawing, "rest-" + node.id()).text())
-                    .isEqualTo(rest(hiddenTrouble, hiddenHealthy));
-        }
-    }
-
-    private static String id(PartitionView partition, NodeView node) {
-        return "replica-" + partition.id() + "@" + node.id();
-    }
-
-    private static boolean isInTrouble(PartitionView partition) {
-        return partition.leader() != partition.preferredLeader() || partition.isUnderReplicated();
-    }
-
-    private static String rest(long troubled, long healthy) {
-        String well = healthy + " healthy " + (healthy == 1 ? "partition" : "partitions");
-        return troubled == 0
-                ? "+ " + well
-                : "+ " + troubled + " unhealthy" + (healthy == 0 ? "" : " · " + well);
+        List<PartitionView> hidden =
+                TROUBLE.snapshot().partitionsOfUsers().stream()
+                        .filter(each ->
+                                !shown.containsKey(
+                                        "replica-" + each.id() + "@" + each.preferredLeader()))
+                        .toList();
+        long troubled = hidden.stream().filter(each -> each.isr().size() < 3).count();
+        assertThat(element(drawing, "rows-below").text())
+                .isEqualTo(hidden.size() + " below · " + troubled + " not in sync");
     }
 
     @Test
-    void theWorstIsNamedOnTheCards() {
-        Drawing drawing = draw(ZoomLevel.MATRIX, TROUBLE);
-        assertThat(element(drawing, "trouble-orders-46@2").state()).isEqualTo("NO_LEADER");
-        assertThat(element(drawing, "trouble-orders-39@4").state()).isEqualTo("OUT_OF_SYNC");
-        assertThat(drawing.element("trouble-orders-0@1")).isNull();
+    void aRowWithoutALeaderSaysSo() {
+        Subject offline = new Subject.OfPartition("orders", 46);
+        Drawing drawing =
+                Canned.draw(
+                        StageLayout.at(ZoomLevel.MATRIX),
+                        TROUBLE,
+                        offline,
+                        WIDTH,
+                        HEIGHT,
+                        Theme.DARK);
+        assertThat(element(drawing, "no-leader-orders-46").text()).isEqualTo("no leader");
+        assertThat(drawing.element("no-leader-orders-47")).isNull();
     }
 
     @ParameterizedTest
@@ -215,23 +203,22 @@ class StageLevelsTest {
     }
 
     @Test
-    void membersOfGroupsThatDoNotFitAreCounted() {
-        Drawing drawing = Canned.draw(StageLayout.at(ZoomLevel.MATRIX), TROUBLE, WIDTH, 700);
-        assertThat(element(drawing, "members-billing").text()).isEqualTo("8 members");
-        assertThat(element(drawing, "members-search").text()).isEqualTo("6 members");
-        assertThat(element(drawing, "members-audit").text()).isEqualTo("4 members");
-        assertThat(element(drawing, "members-alerts").text()).isEqualTo("2 members");
-        Drawing high =
-                Fx.on(() ->
-                        new StageLayout()
-                                .draw(moment(TROUBLE, 1_300, 0, false), new FontMeasure()));
-        assertThat(high.elements())
-                .filteredOn(element -> element.role() == DrawnElement.Role.MEMBER)
-                .hasSize(20);
+    void theGroupsOfTheRowsInViewHaveColumnsAndTheOthersAreCounted() {
+        Subject sensors = new Subject.OfTopic("sensors");
+        StageLayout stage = StageLayout.at(ZoomLevel.ROWS);
+        stage.setOnPress(_ -> false);
+        Drawing drawing = Canned.draw(stage, TROUBLE, sensors, WIDTH, 500, Theme.DARK);
+        assertThat(drawing.element("group-alerts")).isNotNull();
+        long columns =
+                drawing.elements().stream()
+                        .filter(each -> each.role() == DrawnElement.Role.GROUP)
+                        .count();
+        assertThat(element(drawing, "hidden-consumers").text())
+                .isEqualTo("+ " + (4 - columns) + " more");
     }
 
     @Test
-    void cardsAndGlyphsStayWhereTheyAreWhenABrokerDies() {
+    void columnsAndCellsStayWhereTheyAreWhenABrokerDies() {
         Map<String, Box> before = homes(draw(new StageLayout(), exhibit("ten-brokers"), 0));
         Map<String, Box> after = homes(draw(new StageLayout(), TROUBLE, 0));
         assertThat(after).isEqualTo(before);
@@ -327,13 +314,13 @@ class StageLevelsTest {
     void zeroGivesTheLevelBackToWhatHasRoom() {
         StageLayout stage = new StageLayout();
         draw(stage, EVERYDAY, 0);
-        assertThat(stage.level()).isEqualTo(ZoomLevel.LANES);
+        assertThat(stage.level()).isEqualTo(ZoomLevel.RECORDS);
         stage.zoom(-1);
         draw(stage, EVERYDAY, 0);
-        assertThat(stage.level()).isEqualTo(ZoomLevel.ROWS);
-        assertThat(stage.chosen()).isEqualTo(ZoomLevel.ROWS);
+        assertThat(stage.level()).isEqualTo(ZoomLevel.LANES);
+        assertThat(stage.chosen()).isEqualTo(ZoomLevel.LANES);
         stage.choose(null);
         draw(stage, EVERYDAY, 0);
-        assertThat(stage.level()).isEqualTo(ZoomLevel.LANES);
+        assertThat(stage.level()).isEqualTo(ZoomLevel.RECORDS);
     }
 }

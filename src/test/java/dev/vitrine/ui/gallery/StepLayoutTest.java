@@ -15,6 +15,7 @@ import dev.vitrine.ui.draw.DrawingInput;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.stage.StageLayout;
@@ -65,7 +66,7 @@ final class StepLayoutTest {
     }
 
     private void needs(Subject... things) {
-        stage.setNeeds(new StepNeeds(List.of(), Set.of(things), Set.of(), false, false));
+        stage.setNeeds(new StepNeeds(List.of(), Set.of(things), Set.of(), false, false, false));
     }
 
     private Drawing at(long frameMs) {
@@ -139,7 +140,8 @@ final class StepLayoutTest {
     @Test
     void aTopicStaysBetweenTwoStepsThatNeedIt() {
         stage.setNeeds(
-                new StepNeeds(List.of(Set.of(TILL)), Set.of(ORDERS), Set.of(BILLS), false, false));
+                new StepNeeds(
+                        List.of(Set.of(TILL)), Set.of(ORDERS), Set.of(BILLS), false, false, false));
         assertThat(ids()).contains("replica-bills-0@2");
     }
 
@@ -148,9 +150,14 @@ final class StepLayoutTest {
         Set<Subject> broker = Set.of(new Subject.OfNode(2));
         stage.setNeeds(
                 new StepNeeds(
-                        List.of(Set.of(ORDERS), Set.of(BILLS)), broker, Set.of(), false, false));
+                        List.of(Set.of(ORDERS), Set.of(BILLS)),
+                        broker,
+                        Set.of(),
+                        false,
+                        false,
+                        false));
         assertThat(ids()).contains("replica-bills-0@2").doesNotContain("replica-orders-0@2");
-        stage.setNeeds(new StepNeeds(List.of(), broker, Set.of(), false, false));
+        stage.setNeeds(new StepNeeds(List.of(), broker, Set.of(), false, false, false));
         assertThat(ids()).contains("replica-bills-0@2", "replica-orders-0@2");
     }
 
@@ -167,7 +174,7 @@ final class StepLayoutTest {
 
     @Test
     void noCardMovesWhenALaneComes() {
-        stage.setNeeds(new StepNeeds(List.of(), Set.of(SHOP), Set.of(), false, true));
+        stage.setNeeds(new StepNeeds(List.of(), Set.of(SHOP), Set.of(), false, true, false));
         Box before = box(still(), "broker-1");
         script.emit(new Event.FaultInjected(Event.OUTSIDE, script.nowMs(), "cut shop 1"));
         assertThat(ids()).contains("barrier-shop@1");
@@ -201,9 +208,10 @@ final class StepLayoutTest {
                                 Set.of(ORDERS, TILL),
                                 Set.of(BILLS),
                                 false,
-                                true));
+                                true,
+                                false));
         assertThat(StepNeeds.of(lesson.chapters().getLast(), 0))
-                .isEqualTo(new StepNeeds(List.of(), Set.of(), Set.of(), true, false));
+                .isEqualTo(new StepNeeds(List.of(), Set.of(), Set.of(), true, false, true));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.LayoutFaults;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.flow.Findings;
 import dev.vitrine.ui.flow.FlowLayout;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.model.TransactionPart;
+import dev.vitrine.workload.RecordId;
 
 import org.junit.jupiter.api.Test;
 
@@ -122,5 +123,30 @@ final class CellNamesTest {
         random.ints(random.nextInt(20), 0, letters.size())
                 .forEach(at -> text.append(letters.get(at)));
         return text.toString();
+    }
+
+    @Test
+    void keysOfALessonThatBeginAlikeShowWhereTheyDiffer() {
+        List<Cell> cells = new ArrayList<>();
+        for (String key : List.of("cust-1041", "cust-2177", "Ann")) {
+            long at = cells.size();
+            RecordId id = new RecordId("shop", at + 1);
+            RecordRow row = new RecordRow(at, 0, 0, key, id + " soup", "", "", -1, null, id);
+            cells.add(
+                    new Cell(
+                            at,
+                            at,
+                            RecordState.COMMITTED,
+                            0,
+                            TransactionPart.NONE,
+                            false,
+                            row,
+                            null));
+        }
+
+        CellNames names =
+                CellNames.of(cells, 5.5 * LETTER, false, (text, _) -> text.length() * LETTER);
+
+        assertThat(cells).map(names::line).containsExactly("…1041", "…2177", "Ann");
     }
 }

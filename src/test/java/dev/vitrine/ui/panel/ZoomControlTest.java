@@ -6,8 +6,8 @@ import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.gallery.Exhibit;
 import dev.vitrine.ui.gallery.Exhibits;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.stage.StageLayout;
-import dev.vitrine.ui.stage.ZoomLevel;
 
 import javafx.scene.Scene;
 import javafx.scene.control.Button;

@@ -6,6 +6,7 @@ import dev.vitrine.Sweep;
 import dev.vitrine.fault.NodeFaults;
 import dev.vitrine.projection.snapshot.Snapshot;
 import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
 import dev.vitrine.recording.Recording;
 import dev.vitrine.recording.RecordingFile;
 import dev.vitrine.ui.draw.Box;
@@ -13,6 +14,7 @@ import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
 import dev.vitrine.ui.gallery.Exhibit;
+import dev.vitrine.ui.grid.ZoomLevel;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
@@ -48,6 +49,10 @@ class BrokerCardsTest {
                             "faults-ended",
                             "faults-many-brokers")
                     .collect(Collectors.toMap(Function.identity(), Stages::exhibit));
+
+    /// A narrower column has room for one sign. Its tip has the rest.
+    private static final double BADGES_FROM = 100;
+
     private static final double[] WIDTHS = {610, 640, 836, 1_280};
     private static final double[] HEIGHTS = {260, 300, 420, 800};
 
@@ -70,6 +75,11 @@ class BrokerCardsTest {
     private static Drawing draw(String name, ZoomLevel level, double width, double height) {
         StageLayout stage = level == null ? new StageLayout() : StageLayout.at(level);
         return Stages.draw(stage, SHOWN.get(name), width, height, null);
+    }
+
+    private static boolean isNarrow(Drawing drawing) {
+        return Stages.elements(drawing, DrawnElement.Role.BROKER).getFirst().bounds().width()
+                < BADGES_FROM;
     }
 
     /// The pairs that meet, in words.
@@ -126,17 +136,17 @@ class BrokerCardsTest {
     /// However little room a name has, its number is in it.
     @ParameterizedTest
     @CsvSource({"rows, 610", "rows, 836", "failed-over, 610", "trouble, 640"})
-    void noTwoRowsOfACardHaveTheSameName(String name, double width) {
+    void eachRowHasTheNumberOfItsPartition(String name, double width) {
         Drawing drawing = draw(name, ZoomLevel.ROWS, width, 800);
         for (DrawnElement replica : Stages.elements(drawing, DrawnElement.Role.REPLICA)) {
-            String partition = replica.text().substring(0, replica.text().indexOf(' '));
-            String number = partition.substring(partition.lastIndexOf('-'));
+            String number = Integer.toString(((Subject.OfReplica) replica.subject()).partition());
             assertThat(drawing.labels())
                     .as("name of %s", replica)
                     .anyMatch(label ->
-                            label.text().endsWith(number)
-                                    && replica.bounds()
-                                            .contains(label.box().x(), label.box().centreY()));
+                            label.text().equals(number)
+                                    && label.box().right() < replica.bounds().x()
+                                    && Math.abs(label.box().centreY() - replica.bounds().centreY())
+                                            < 1);
         }
     }
 
@@ -154,10 +164,12 @@ class BrokerCardsTest {
 
     /// Where there is no room for how many a broker leads, it does not begin to say so.
     @ParameterizedTest
-    @EnumSource(ZoomLevel.class)
+    @CsvSource({"LANES", "RECORDS"})
     void theLineForInternalTopicsEndsWithAWholeWord(ZoomLevel level) {
         for (double width : WIDTHS) {
-            assertThat(draw("failed-over", level, width, 800).labels())
+            assertThat(
+                            Stages.draw(Exhibit.opened(level), SHOWN.get("failed-over"), width, 800)
+                                    .labels())
                     .extracting(Shape.Label::text)
                     .filteredOn(words -> words.startsWith("__consumer_offsets"))
                     .isNotEmpty()
@@ -205,7 +217,7 @@ class BrokerCardsTest {
         for (DrawnElement element : drawing.elements()) {
             boolean isPart =
                     element.role() == DrawnElement.Role.REPLICA
-                            || element.role() == DrawnElement.Role.BUTTON
+                            || element.action() != null
                             || element.id().startsWith("internal-")
                             || element.id().startsWith("rest-");
             if (isPart
@@ -233,7 +245,13 @@ class BrokerCardsTest {
             String name, ZoomLevel level, double width, double height) {
         Drawing drawing = draw(name, level, width, height);
         Snapshot snapshot = SHOWN.get(name).snapshot();
-        assertThat(drawing.element("controller-" + snapshot.controller().node())).isNotNull();
+        int controller = snapshot.controller().node();
+        if (isNarrow(drawing)) {
+            assertThat(Stages.element(drawing, "broker-" + controller).tip())
+                    .contains("active controller");
+        } else {
+            assertThat(drawing.element("controller-" + controller)).isNotNull();
+        }
         for (NodeView node : snapshot.nodes()) {
             assertThat(drawing.element("state-" + node.id()) != null)
                     .as("state of %s", node)
@@ -255,9 +273,13 @@ class BrokerCardsTest {
                     Stream.of("wiped-", "disk-full-", "slow-disk-", "clock-", "faults-")
                             .filter(id -> drawing.element(id + node.id()) != null)
                             .count();
-            assertThat(told > 0)
-                    .as("faults of %s", node)
-                    .isEqualTo(!node.faults().equals(NodeFaults.NONE));
+            boolean hasFaults = !node.faults().equals(NodeFaults.NONE);
+            if (isNarrow(drawing) && hasFaults && told == 0) {
+                assertThat(Stages.element(drawing, "state-" + node.id()).tip())
+                        .contains(NodeBadges.of(node.faults()).text());
+            } else {
+                assertThat(told > 0).as("faults of %s", node).isEqualTo(hasFaults);
+            }
         }
     }
 

@@ -42,7 +42,7 @@ class HighlightTest {
                     edged.stream()
                             .anyMatch(plate ->
                                     element.bounds().equals(plate.box())
-                                            || element.bounds().inset(1).equals(plate.box()));
+                                            || element.bounds().inset(-2).equals(plate.box()));
             if (isLit) {
                 lit.add(element.id());
             }
@@ -102,10 +102,13 @@ class HighlightTest {
     }
 
     @Test
-    void whereMembersAreOnlyCountedTheirGroupIsLit() {
+    void theGridScrollsToTheRowsOfASelectedMember() {
         Exhibit dense = Stages.exhibit("ten-brokers");
         Drawing drawing = draw(dense, new Subject.OfClient("audit-2"), 700);
-        assertThat(lit(drawing)).containsExactly("group-audit");
+        assertThat(lit(drawing))
+                .filteredOn(id -> !id.startsWith("rows-"))
+                .isNotEmpty()
+                .allMatch(id -> id.endsWith("member-audit-2-id"));
     }
 
     @Test

@@ -38,7 +38,10 @@ class LessonClientsTest {
     private static final double HEIGHT = 470;
 
     private static StageLayout stage(Exhibit exhibit) {
-        return (StageLayout) Fx.on(() -> exhibit.source().get());
+        StageLayout stage = (StageLayout) Fx.on(() -> exhibit.source().get());
+        stage.setNeeds(
+                exhibit.snapshot().partitionsOfUsers().size() > 1 ? Exhibit.NEEDS_CARDS : null);
+        return stage;
     }
 
     private static Drawing draw(String name) {

@@ -6,6 +6,7 @@ import dev.vitrine.ui.draw.Box;
 import dev.vitrine.ui.draw.Drawing;
 import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.gallery.Exhibit;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,8 +47,7 @@ class SideCardsTest {
     void everydayTextsStandWholeInAWindowOfUsualSize(String name, double height) {
         List<String> texts = texts(Stages.draw(name, WIDTH, height));
         assertThat(texts)
-                .contains(
-                        "checkout", "acks=all · 120 rec/s", "group billing", "billing-1", "spark-0")
+                .contains("checkout", "acks=all · 120/s", "group billing", "billing-1", "spark-0")
                 .noneMatch(text -> text.contains("…"));
     }
 
@@ -59,13 +59,17 @@ class SideCardsTest {
 
     @Test
     void whatAMemberOwnsAndItsLagStandBesideItsWholeName() {
-        assertThat(texts(Stages.draw("failed-over", WIDTH, 450)))
+        assertThat(texts(opened(WIDTH, 400)))
                 .contains("billing-2", "owns 2 · lag 11", "REBALANCING");
     }
 
     @Test
     void inANarrowWindowNamesAndTheStateAreWhole() {
-        assertThat(texts(Stages.draw("failed-over", 640, 480)))
+        assertThat(texts(opened(640, 480)))
                 .contains("checkout", "acks=all · 120/s", "billing", "billing-3", "REBALANCING");
+    }
+
+    private static Drawing opened(double width, double height) {
+        return Stages.draw(Exhibit.opened(null), Stages.exhibit("failed-over"), width, height);
     }
 }

@@ -11,6 +11,7 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.RecordHighlight;
 import dev.vitrine.ui.gallery.Exhibit;
+import dev.vitrine.ui.grid.ZoomLevel;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;

@@ -35,6 +35,16 @@ import java.util.stream.Stream;
 final class ReferenceCheckTest {
     private static final Path SCENARIOS = Path.of("scenarios");
 
+    /// The texts that are known to be covered or crossed, by lesson.
+    private static final Map<String, String> CROWDED =
+            Map.of(
+                    "four-cooks",
+                    "'gestoppt'",
+                    "test-first-steps",
+                    "'gestoppt'",
+                    "retention",
+                    "'gelöscht'");
+
     private static Stream<Lesson> lessons(LessonLibrary library) {
         return Stream.concat(library.files().stream(), Stream.of(SCENARIOS.resolve("welcome.json")))
                 .map(library::open)
@@ -113,19 +123,33 @@ final class ReferenceCheckTest {
         assertThat(play(lesson, library, new Audience() {}).wrong()).isEmpty();
     }
 
-    /// Fails if the stage does not show a reference.
+    /// Fails if the stage does not show a reference, or if something on it overlaps.
     private static Outcome play(Lesson lesson, LessonLibrary library, Audience student)
             throws InterruptedException {
         HeadlessDrawing.start();
-        List<String> unseen = new ArrayList<>();
+        List<String> faults = new ArrayList<>();
+        ReferenceCheck.Findings findings =
+                new ReferenceCheck.Findings() {
+                    @Override
+                    public void unseen(String sentence) {
+                        faults.add(sentence);
+                    }
+
+                    @Override
+                    public void crowded(String sentence) {
+                        if (!sentence.contains(CROWDED.getOrDefault(lesson.id(), "\n"))) {
+                            faults.add(sentence);
+                        }
+                    }
+                };
         EventHub hub = new EventHub();
         try (SnapshotFeed feed = new SnapshotFeed(hub);
                 Player player =
                         Player.open(lesson, lesson.timings(), hub, ClusterConfig::repeatable)) {
             player.setHurrying(true);
-            Outcome outcome = ReferenceCheck.play(player, student, feed, library, unseen::add);
+            Outcome outcome = ReferenceCheck.play(player, student, feed, library, findings);
             assertThat(outcome.broken()).isEmpty();
-            assertThat(unseen).isEmpty();
+            assertThat(faults).isEmpty();
             return outcome;
         }
     }

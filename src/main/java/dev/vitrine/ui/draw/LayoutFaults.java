@@ -1,19 +1,16 @@
-package dev.vitrine.ui.gallery;
+package dev.vitrine.ui.draw;
 
-import dev.vitrine.ui.draw.Box;
-import dev.vitrine.ui.draw.Drawing;
-import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.DrawnElement.Role;
-import dev.vitrine.ui.draw.Shape;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /// Finds what overlaps, is cut off or is too small in a drawing. It paints no pixels.
-final class LayoutFaults {
+public final class LayoutFaults {
     /// In pixels of the screen.
     private static final double TEXT_SIZE_MIN = 11;
 
@@ -26,7 +23,7 @@ final class LayoutFaults {
     private static final Set<Role> SIDE_BY_SIDE =
             Set.of(Role.REPLICA, Role.MEMBER, Role.PARTITION, Role.BUTTON, Role.RECORD);
 
-    enum Kind {
+    public enum Kind {
         TEXTS_OVERLAP,
         TEXT_IS_COVERED,
         ELEMENTS_OVERLAP,
@@ -34,11 +31,16 @@ final class LayoutFaults {
         TEXT_IS_CUT_OFF,
         SHAPE_IS_CUT_OFF,
         ELEMENT_IS_CUT_OFF,
-        TEXT_IS_TOO_SMALL
+        TEXT_IS_TOO_SMALL;
+
+        /// `texts overlap`
+        public String words() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
     }
 
     /// @param what the texts or ids, and their boxes
-    record Fault(Kind kind, String what) {}
+    public record Fault(Kind kind, String what) {}
 
     private final List<Fault> found = new ArrayList<>();
     private final List<Shape> shapes;
@@ -60,7 +62,7 @@ final class LayoutFaults {
 
     /// @param width of the view, at 100 %
     /// @param scale pixels of the screen for each of the drawing's
-    static List<Fault> of(Drawing drawing, double width, double height, double scale) {
+    public static List<Fault> of(Drawing drawing, double width, double height, double scale) {
         LayoutFaults faults = new LayoutFaults(drawing, width, height);
         faults.checkShapes(scale);
         faults.checkElements();
@@ -68,7 +70,7 @@ final class LayoutFaults {
     }
 
     /// The shapes in the order of painting, with those that are fading in or out.
-    static List<Shape> flat(List<Shape> shapes) {
+    public static List<Shape> flat(List<Shape> shapes) {
         return shapes.stream()
                 .flatMap(shape ->
                         (shape instanceof Shape.Translucent translucent
@@ -153,12 +155,20 @@ final class LayoutFaults {
     }
 
     private static boolean mustBeApart(DrawnElement below, DrawnElement above) {
+        if (isAnswer(below)
+                != isAnswer(above)) { // The place of an answer may be a card with its buttons.
+            return false;
+        }
         if (below.role() == Role.GROUP && above.role() == Role.CLIENT) {
             // The frame of a group holds the cards of its consumers.
             return !below.bounds().contains(above.bounds());
         }
         return (CARDS.contains(below.role()) && CARDS.contains(above.role()))
                 || (below.role() == above.role() && SIDE_BY_SIDE.contains(below.role()));
+    }
+
+    private static boolean isAnswer(DrawnElement element) {
+        return element.action() != null && element.action().verb() == DrawingAction.Verb.ANSWER;
     }
 
     private static boolean overlap(Box one, Box other) {

@@ -1,4 +1,4 @@
-package dev.vitrine.ui.stage;
+package dev.vitrine.ui.log;
 
 import static dev.vitrine.text.Texts.say;
 
@@ -11,23 +11,15 @@ import dev.vitrine.ui.draw.DrawnElement;
 import dev.vitrine.ui.draw.NumberFormats;
 import dev.vitrine.ui.draw.SignMeaning;
 import dev.vitrine.ui.draw.TextStyle;
-import dev.vitrine.ui.log.Cell;
-import dev.vitrine.ui.log.LogDrawing;
-import dev.vitrine.ui.log.LogMark;
-import dev.vitrine.ui.log.LogTrack;
-import dev.vitrine.ui.log.RecordLink;
-import dev.vitrine.ui.log.RecordState;
-import dev.vitrine.ui.log.RecordText;
-import dev.vitrine.ui.log.ReplicaRole;
 import dev.vitrine.ui.model.TransactionPart;
 import dev.vitrine.ui.theme.Ink;
 
 /// Describes a log with named cells for the mouse and for screen readers: each cell and each mark.
 /// It also writes how many records have no cell.
-public record StageLogElements(LogDrawing drawn) {
+public record LogElements(LogDrawing drawn) {
     /// @param isExplored whether a truncated record leads to itself, and not to its offset
     public void add(boolean isExplored) {
-        drawn.eachCell((cell, box) -> cell(cell, box, isExplored));
+        addCells(isExplored);
         older();
         ReplicaView log = drawn.row().log();
         Box high = drawn.line(LogMark.HIGH_WATERMARK);
@@ -47,6 +39,11 @@ public record StageLogElements(LogDrawing drawn) {
                             text);
             add("last-stable-offset", text, tip, stable);
         }
+    }
+
+    /// Only the cells, with or without names.
+    public void addCells(boolean isExplored) {
+        drawn.eachCell((cell, box) -> cell(cell, box, isExplored));
     }
 
     /// Small cells have no names, and their elements only take clicks.
@@ -74,7 +71,7 @@ public record StageLogElements(LogDrawing drawn) {
         });
     }
 
-    void add(String what, String text, String tip, Box box) {
+    public void add(String what, String text, String tip, Box box) {
         String id = drawn.row().id(what);
         drawn.track()
                 .drawing()
@@ -147,7 +144,7 @@ public record StageLogElements(LogDrawing drawn) {
         String brief = say("%s older", "").strip();
         String whole = isCounted ? say("%s older", NumberFormats.grouped(older)) : brief;
         Box all = track.box();
-        double room = track.window().x() - all.x() - RecordMeasures.GAP;
+        double room = track.window().x() - all.x() - Detail.NAMED.gap();
         String text = track.drawing().width(whole, TextStyle.SMALL) <= room ? whole : brief;
         Ink ink = drawn.row().role() == ReplicaRole.GONE ? Ink.DEAD_TEXT : Ink.MUTED;
         double end =

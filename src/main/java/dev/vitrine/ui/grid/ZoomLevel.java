@@ -1,4 +1,4 @@
-package dev.vitrine.ui.stage;
+package dev.vitrine.ui.grid;
 
 import static dev.vitrine.text.Texts.english;
 import static dev.vitrine.text.Texts.say;
@@ -7,11 +7,11 @@ import java.util.Locale;
 
 /// The detail of the stage, least detailed first.
 public enum ZoomLevel {
-    /// A glyph for each replica.
+    /// A dot for each replica.
     MATRIX(english("Matrix"), english("one symbol per replica")),
-    /// A row for each replica: its name, its role, its log as a bar.
-    ROWS(english("Rows"), english("one row per replica")),
-    /// A row for each replica with a cell for each record.
+    /// The end of each log.
+    ROWS(english("Rows"), english("the end of each log")),
+    /// A cell for each record.
     LANES(english("Logs"), english("one cell per record")),
     /// A wide cell for each record, with its key or its first word, and its offset.
     RECORDS(english("Records"), english("one wide cell per record, with its key"));
@@ -41,7 +41,7 @@ public enum ZoomLevel {
 
     /// The next level, more detailed for a positive step; at the ends this one.
     @SuppressWarnings("EnumOrdinal") // The levels are in the order of their detail.
-    ZoomLevel next(int step) {
+    public ZoomLevel next(int step) {
         return values()[Math.clamp(ordinal() + step, 0, values().length - 1)];
     }
 }

@@ -1,0 +1,106 @@
+package dev.vitrine.ui.grid;
+
+import static dev.vitrine.text.Texts.say;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Placer;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Draws the grid. The caller draws the brokers' headings, the producers and the [GridWires], and
+/// then lets the placer draw the notes.
+///
+/// @param below gets the columns, which lie below the wires
+/// @param above gets cells and words
+public record Grid(
+        GridScene scene,
+        GridFrame frame,
+        DrawingBuilder below,
+        DrawingBuilder above,
+        Palette palette,
+        Placer placer) {
+
+    static final double RADIUS = 12;
+
+    private static final double RACK_AIR = 3;
+    private static final Tint RACK = Tint.mix(Ink.FAINT, 0.14, Ink.STAGE);
+
+    public void draw() {
+        racks();
+        frame.brokers().forEach(this::column);
+        new RowLabels(this).draw();
+        ReplicaCells cells = new ReplicaCells(this);
+        for (NodeView node : frame.brokers()) {
+            frame.rows().forEach(row -> cells.draw(row, node));
+        }
+        new GroupColumns(this).draw();
+    }
+
+    /// The background of a broker's column.
+    public static Tint ground(NodeView node) {
+        return Tint.of(node.isUp() ? Ink.CARD : Ink.DEAD_CARD);
+    }
+
+    private void column(NodeView node) {
+        Box column = frame.column(node.id());
+        boolean isSelected = scene.isSelected(new Subject.OfNode(node.id()));
+        Ink edge = isSelected ? Ink.ACCENT : node.isUp() ? Ink.CARD_BORDER : Ink.DEAD_BORDER;
+        Shape.Dash dash = node.isUp() || isSelected ? Shape.Dash.SOLID : Shape.Dash.DASHED;
+        below.add(
+                new Shape.Plate(
+                        column, RADIUS, ground(node), Tint.of(edge), isSelected ? 2 : 1, dash));
+        above.add(scene.element(node, column));
+        Box inner = GridFrame.inner(column);
+        String empty = say("no partitions yet");
+        if (scene.topics().isEmpty() && above.width(empty, TextStyle.SMALL) <= inner.width()) {
+            double y = frame.rowsTop() + GridFrame.GAP + TextStyle.SMALL.height() / 2;
+            Ink ink = node.isUp() ? Ink.MUTED : Ink.DEAD_TEXT;
+            above.label(inner.x(), y, empty, TextStyle.SMALL, ink, ground(node));
+        }
+    }
+
+    private void racks() {
+        Map<String, List<NodeView>> racks = new LinkedHashMap<>();
+        for (NodeView node : frame.brokers()) {
+            racks.computeIfAbsent(frame.rack(node), _ -> new ArrayList<>()).add(node);
+        }
+        racks.remove("");
+        racks.forEach(this::rack);
+    }
+
+    private void rack(String name, List<NodeView> nodes) {
+        Box all = Box.union(nodes.stream().map(node -> frame.column(node.id())).toList());
+        Box line = new Box(all.x(), all.y() - GridFrame.RACK, all.width(), GridFrame.RACK);
+        Box box = all.inset(-RACK_AIR).union(line);
+        below.add(new Shape.Plate(box, RADIUS, RACK, null, 0, Shape.Dash.SOLID));
+        List<Subject> about =
+                nodes.stream().<Subject>map(it -> new Subject.OfNode(it.id())).toList();
+        SignMeaning meaning = new SignMeaning(Sign.RACK, about, null, Ink.TEXT);
+        Box inner = GridFrame.inner(line);
+        List<String> forms =
+                List.of(say("rack %s", name), above.fit(name, inner.width() - 1, TextStyle.STRONG));
+        placer.add(
+                new Note(
+                        "rack-" + name,
+                        forms,
+                        Note.Look.STRONG,
+                        meaning,
+                        scene.isNamed(meaning),
+                        ""),
+                List.of(Placer.Place.leftIn(inner, RACK)));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.vitrine.ui.grid;
+
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.TextStyle;
+
+import java.util.List;
+
+/// The lines of one row. A tall row has, from top to bottom: the lane of the producers, words, the
+/// cells, a second line of words if there is room, and the lane of the readers. A low row has only
+/// its cells, and both lanes run through their middle.
+///
+/// @param partitions one, unless the row is folded
+public record GridRow(List<PartitionView> partitions, double top, double height, boolean isTall) {
+
+    static final double TALL_MIN = 48;
+
+    private static final double SECOND_LINE_FROM = 70;
+    private static final double LINE = DrawingBuilder.PILL_HEIGHT;
+    private static final double AIR = 3;
+    private static final double CELL_MAX = 40;
+    private static final double LOW_CELL_MAX = 26;
+
+    public PartitionView partition() {
+        return partitions.getFirst();
+    }
+
+    public boolean isFolded() {
+        return partitions.size() > 1;
+    }
+
+    public double bottom() {
+        return top + height;
+    }
+
+    boolean hasSecondLine() {
+        return isTall && height >= SECOND_LINE_FROM;
+    }
+
+    /// The height of a tall row without its cells.
+    private double around() {
+        return LINE + 2 * AIR + (hasSecondLine() ? LINE + AIR : 0);
+    }
+
+    private double cellHeight() {
+        return isTall
+                ? Math.min(CELL_MAX, height - around() - (hasSecondLine() ? 2 * AIR : AIR + 1))
+                : Math.min(LOW_CELL_MAX, Math.max(height - AIR - 1, TextStyle.STRONG.height()));
+    }
+
+    private double cellTop() {
+        return isTall
+                ? laneIn() + LINE + 2 * AIR - 1
+                : top + Math.floor((height - cellHeight()) / 2);
+    }
+
+    double laneIn() {
+        return isTall
+                ? top + Math.floor((height - around() - cellHeight()) / 2)
+                : cellTop() + cellHeight() / 2;
+    }
+
+    double laneOut() {
+        return isTall ? laneIn() + around() + cellHeight() : laneIn();
+    }
+
+    /// The line of the cells, as wide as a column.
+    Box cells(Box column) {
+        return new Box(column.x(), cellTop(), column.width(), cellHeight());
+    }
+
+    /// The line above the cells of a tall row.
+    Box words(Box column) {
+        return new Box(column.x(), laneIn() + AIR, column.width(), LINE);
+    }
+
+    /// The line below the cells, if the row has one.
+    Box secondLine(Box column) {
+        return new Box(column.x(), cellTop() + cellHeight() + 1, column.width(), LINE);
+    }
+}

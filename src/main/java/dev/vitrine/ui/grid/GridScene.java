@@ -1,0 +1,87 @@
+package dev.vitrine.ui.grid;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.sign.Note;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/// What the grid shows, without pixels.
+public interface GridScene {
+
+    List<NodeView> brokers();
+
+    /// In the order of their rows.
+    List<TopicView> topics();
+
+    /// The groups, and the consumers without one.
+    List<Readers> readers();
+
+    /// Whether a column stays free for readers while there are none.
+    boolean awaitsReaders();
+
+    /// Whether the user can click rows and records.
+    boolean isExplored();
+
+    boolean isUp(int node);
+
+    int hue(TopicPartition id);
+
+    /// Labels of other terms are left out.
+    boolean explains(Term term);
+
+    /// Whether a text of the lesson refers to a sign.
+    boolean isNamed(SignMeaning meaning);
+
+    /// The records of a partition that a text refers to; null for none.
+    @Nullable Range namedOffsets(TopicPartition id);
+
+    boolean isSelected(Subject thing);
+
+    /// Records that the user asked to see.
+    RecordHighlight wantedRecords();
+
+    /// One past the last column that the logs of a partition need.
+    ///
+    /// @param truncatedMax how many truncated records may take columns
+    long reach(PartitionView partition, int truncatedMax);
+
+    LogRow row(NodeView node, PartitionView partition, ReplicaView log, OffsetWindow window);
+
+    /// What is worth saying about a replica, the most important first.
+    ///
+    /// @param cells those that are shown
+    List<Note> notes(NodeView node, PartitionView partition, List<Cell> cells);
+
+    /// What is worth saying about a partition, below its name.
+    List<Note> notes(PartitionView partition);
+
+    /// The element of a broker's column.
+    DrawnElement element(NodeView node, Box column);
+
+    /// The element of a replica.
+    ///
+    /// @param signs what its cell shows
+    DrawnElement element(NodeView node, PartitionView partition, Signs signs, Box box);
+
+    /// Whether a broker is assigned a replica, or still has its log.
+    static boolean holds(int node, PartitionView partition) {
+        return partition.replicas().contains(node) || partition.log(node) != null;
+    }
+}

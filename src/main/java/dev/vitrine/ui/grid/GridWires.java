@@ -1,0 +1,232 @@
+package dev.vitrine.ui.grid;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Route;
+import dev.vitrine.ui.draw.Route.Point;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.sign.Placer;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The wires of the grid, and the routes of what travels on them. A producer's wire leads to a line
+/// that joins the rows of its topic. From there a record travels along its row.
+public final class GridWires {
+
+    private static final double WIDTH = 2;
+    private static final double GUIDE_SHARE = 0.3;
+    private static final double SHARE = 0.85;
+
+    /// From the edge of a leader's cells to its wires.
+    private static final double INSET = 3;
+
+    private static final Tint BUS = Tint.of(Ink.FAINT);
+
+    /// A producer with a card.
+    ///
+    /// @param topics those that it writes to
+    /// @param isRefused whether its wire ends at a barrier
+    public record Writer(String name, Box card, List<String> topics, boolean isRefused) {}
+
+    private final GridScene scene;
+    private final GridFrame frame;
+    private final List<Writer> writers;
+
+    public GridWires(GridScene scene, GridFrame frame, List<Writer> writers) {
+        this.scene = scene;
+        this.frame = frame;
+        this.writers = writers;
+    }
+
+    public void draw(DrawingBuilder drawing, Placer placer) {
+        for (GridFrame.TopicPlace topic : frame.topics()) {
+            boolean isWritten = false;
+            for (Writer writer : writers) {
+                if (writer.topics.contains(topic.topic().name())) {
+                    toBus(drawing, writer, topic);
+                    isWritten |= !writer.isRefused;
+                }
+            }
+            if (isWritten) {
+                double x = frame.busX();
+                drawing.add(
+                        new Shape.Line(
+                                x,
+                                topic.rows().getFirst().laneIn(),
+                                x,
+                                topic.rows().getLast().laneIn(),
+                                WIDTH,
+                                BUS));
+            }
+            for (GridRow row : topic.rows()) {
+                if (row.isTall() && !row.isFolded()) {
+                    lanes(drawing, placer, row, isWritten);
+                } else {
+                    guide(drawing, row, isWritten);
+                }
+            }
+        }
+    }
+
+    private void toBus(DrawingBuilder drawing, Writer writer, GridFrame.TopicPlace topic) {
+        Box card = writer.card;
+        double x = frame.busX();
+        double y = joinY(writer, topic);
+        Tint tint = writer.isRefused ? Tint.of(Ink.DANGER) : BUS;
+        drawing.add(
+                new Shape.Wire(card.right(), card.centreY(), x, y, WIDTH, tint, Shape.Dash.SOLID));
+        if (writer.isRefused) {
+            drawing.add(new Shape.Line(x, y - 2 * INSET, x, y + 2 * INSET, 2 * WIDTH, tint));
+        }
+    }
+
+    private static double joinY(Writer writer, GridFrame.TopicPlace topic) {
+        return Math.clamp(
+                writer.card.centreY(),
+                topic.rows().getFirst().laneIn(),
+                topic.rows().getLast().laneIn());
+    }
+
+    /// A low row has one thin line, which leads the eye from its number to its readers.
+    private void guide(DrawingBuilder drawing, GridRow row, boolean isWritten) {
+        double y = row.laneIn();
+        if (isWritten) {
+            drawing.add(
+                    new Shape.Line(frame.busX(), y, frame.busX() + GridFrame.GAP, y, WIDTH, BUS));
+        }
+        if (!row.isFolded()) {
+            double end = Math.max(frame.allBrokers().right(), readersX(row));
+            drawing.add(
+                    new Shape.Line(
+                            frame.labels().right() + GridFrame.GAP,
+                            y,
+                            end,
+                            y,
+                            1,
+                            tint(row, GUIDE_SHARE)));
+        }
+    }
+
+    private void lanes(DrawingBuilder drawing, Placer placer, GridRow row, boolean isWritten) {
+        int leader = row.partition().leader();
+        if (!frame.hasColumn(leader)) {
+            return;
+        }
+        boolean isUp = scene.isUp(leader);
+        if (isWritten) {
+            List<Point> way = in(row, leader, frame.busX());
+            Tint tint = isUp ? tint(row, SHARE) : Tint.of(Ink.DANGER);
+            path(drawing, way, tint, isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED);
+            Point end = way.getLast();
+            placer.take(Box.around(end.x(), row.laneIn(), end.x(), end.y(), 1));
+        }
+        double x = readersX(row);
+        if (isUp && x > 0 && row.hasSecondLine()) {
+            List<Point> way = out(row, leader, x);
+            path(drawing, way, tint(row, SHARE), Shape.Dash.SOLID);
+            Point start = way.getFirst();
+            placer.take(Box.around(start.x(), start.y(), start.x(), row.laneOut(), 1));
+        }
+    }
+
+    /// The left edge of the last group that reads a row; 0 for none.
+    private double readersX(GridRow row) {
+        double x = 0;
+        for (GridFrame.GroupPlace place : frame.groups()) {
+            Readers.Reading reading = place.readers().rows().get(row.partition().id());
+            Readers.Member owner = reading == null ? null : reading.owner();
+            if (owner != null && owner.isHere()) {
+                x = Math.max(x, place.frame().x());
+            }
+        }
+        return x;
+    }
+
+    private Tint tint(GridRow row, double share) {
+        return Tint.mix(Ink.hue(scene.hue(row.partition().id())), share, Ink.STAGE);
+    }
+
+    private static void path(DrawingBuilder drawing, List<Point> way, Tint tint, Shape.Dash dash) {
+        drawing.add(
+                new Shape.Path(
+                        way.stream().map(Point::x).toList(),
+                        way.stream().map(Point::y).toList(),
+                        WIDTH,
+                        tint,
+                        dash));
+    }
+
+    private List<Point> in(GridRow row, int broker, double fromX) {
+        Box cells = frame.cells(row, broker);
+        double x = cells.x() + INSET;
+        double y = row.laneIn();
+        return List.of(
+                new Point(fromX, y), new Point(x, y), new Point(x, row.isTall() ? cells.y() : y));
+    }
+
+    private List<Point> out(GridRow row, int broker, double toX) {
+        Box cells = frame.cells(row, broker);
+        double x = cells.right() + INSET;
+        if (row.isTall()) {
+            OffsetWindow window = new RowWindows(scene, frame.level()).of(row.partition(), cells);
+            // It leaves from behind the last record.
+            x = window.x(Math.clamp(row.partition().logEnd(), window.from() + 1, window.to()));
+        }
+        double y = row.laneOut();
+        return List.of(new Point(x, cells.centreY()), new Point(x, y), new Point(toX, y));
+    }
+
+    /// From a producer to a broker; null if the row is not in view. The records of a consumer that
+    /// writes come from the right.
+    public @Nullable Route written(String client, int broker, TopicPartition id) {
+        GridRow row = frame.row(id);
+        if (row == null || !frame.hasColumn(broker)) {
+            return null;
+        }
+        for (GridFrame.TopicPlace topic : frame.topics()) {
+            for (Writer writer : writers) {
+                if (writer.name.equals(client) && topic.topic().name().equals(id.topic())) {
+                    List<Point> way = new ArrayList<>();
+                    way.add(new Point(writer.card.right(), writer.card.centreY()));
+                    way.add(new Point(frame.busX(), joinY(writer, topic)));
+                    way.addAll(in(row, broker, frame.busX()));
+                    return Route.through(way);
+                }
+            }
+        }
+        return Route.through(in(row, broker, frame.readers().x()));
+    }
+
+    /// From a broker to the column of a consumer; null if the row or the consumer is not in view.
+    public @Nullable Route read(String client, int broker, TopicPartition id) {
+        GridRow row = frame.row(id);
+        for (GridFrame.GroupPlace place : frame.groups()) {
+            if (row != null
+                    && frame.hasColumn(broker)
+                    && place.readers().clients().contains(client)) {
+                return Route.through(out(row, broker, place.frame().x()));
+            }
+        }
+        return null;
+    }
+
+    /// From a leader to a follower, below the cells; null if the row is not in view.
+    public @Nullable Route copied(int leader, int follower, TopicPartition id) {
+        GridRow row = frame.row(id);
+        if (row == null || !frame.hasColumn(leader) || !frame.hasColumn(follower)) {
+            return null;
+        }
+        double y = row.laneOut();
+        return Route.through(
+                List.of(
+                        new Point(frame.column(leader).centreX(), y),
+                        new Point(frame.column(follower).centreX(), y)));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.vitrine.ui.grid;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.theme.Ink;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+
+/// A group, or a consumer without one.
+///
+/// @param titles the longest first
+/// @param element of its frame, at any place
+/// @param rank the higher it is, the longer it keeps a column on a narrow stage
+/// @param notes beside its title
+/// @param clients the names of its consumers
+/// @param rows for each partition that it reads
+/// @param spare its consumers without a partition, the most important first
+public record Readers(
+        String name,
+        List<String> titles,
+        Ink ink,
+        DrawnElement element,
+        int rank,
+        boolean isSelected,
+        List<Note> notes,
+        List<String> clients,
+        Map<TopicPartition, Reading> rows,
+        List<Member> spare) {
+
+    /// @param element of its card, at any place
+    /// @param isHere whether it runs
+    /// @param notes the most important first
+    public record Member(
+            String name,
+            DrawnElement element,
+            boolean isHere,
+            boolean isSelected,
+            List<Note> notes) {}
+
+    /// How far a partition is read.
+    ///
+    /// @param owner null for nobody
+    /// @param lag below zero if it is unknown
+    /// @param committed null if it is not shown, like `waiting`
+    /// @param unowned says that nobody reads it
+    /// @param notes what else is worth saying
+    public record Reading(
+            @Nullable Member owner,
+            long lag,
+            @Nullable Note committed,
+            @Nullable Note waiting,
+            Note unowned,
+            List<Note> notes) {}
+
+    boolean reads(TopicView topic) {
+        return topic.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));
+    }
+}

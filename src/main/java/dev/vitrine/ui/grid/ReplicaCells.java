@@ -1,0 +1,352 @@
+package dev.vitrine.ui.grid;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.LogDrawing;
+import dev.vitrine.ui.log.LogElements;
+import dev.vitrine.ui.log.LogTrack;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Placer;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Palette;
+import dev.vitrine.ui.theme.Tint;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Draws a replica where its row meets its broker's column: named records, plain records, the end
+/// of its log, or a dot. The leader is the strong one of a row.
+final class ReplicaCells {
+
+    private static final double SQUARE_HEIGHT = 24;
+    private static final double RADIUS = 5;
+    private static final double AIR = 5;
+    private static final double DOT = 14;
+
+    /// From this width on, a low row has records beside the end of its log.
+    private static final double RECORDS_BESIDE_FROM = 300;
+
+    private static final double END_WIDTH = 110;
+
+    /// The share of the hue for text in a leader's cell, as in its records.
+    private static final double DEEP = 0.65;
+
+    private final GridScene scene;
+    private final GridFrame frame;
+    private final DrawingBuilder drawing;
+    private final Palette palette;
+    private final Placer placer;
+
+    ReplicaCells(Grid grid) {
+        this.scene = grid.scene();
+        this.frame = grid.frame();
+        this.drawing = grid.above();
+        this.palette = grid.palette();
+        this.placer = grid.placer();
+    }
+
+    void draw(GridRow row, NodeView node) {
+        Box cells = frame.cells(row, node.id());
+        if (row.isFolded()) {
+            folded(row, node, cells);
+            return;
+        }
+        PartitionView partition = row.partition();
+        if (!GridScene.holds(node.id(), partition)) {
+            return;
+        }
+        TopicPartition id = partition.id();
+        if (frame.level() == ZoomLevel.MATRIX) {
+            cells =
+                    new Box(
+                            Math.round(cells.centreX() - DOT / 2),
+                            cells.centreY() - DOT / 2,
+                            DOT,
+                            DOT);
+        }
+        Box whole = row.isTall() ? cells.union(row.words(cells)) : cells;
+        if (scene.isSelected(new Subject.OfReplica(id.topic(), id.partition(), node.id()))) {
+            Tint edge = Tint.of(Ink.ACCENT);
+            drawing.add(
+                    new Shape.Plate(
+                            whole.inset(-2), RADIUS + 2, null, edge, 1.5, Shape.Dash.SOLID));
+        }
+        Signs signs = new Signs();
+        ReplicaRole role = ReplicaRole.of(node, partition);
+        if (role == ReplicaRole.GONE && partition.leader() == node.id()) {
+            signs.add(Signs.LEADS);
+        }
+        signs.add(
+                switch (role) {
+                    case LEADER -> Signs.LEADS;
+                    case IN_SYNC -> Signs.FOLLOWS;
+                    case OUT_OF_SYNC -> Signs.OUT_OF_SYNC;
+                    case GONE -> Signs.OFFLINE;
+                });
+        if (partition.isOffline() && node.isUp()) {
+            signs.add(Signs.NO_LEADER);
+        }
+        // The elements of records lie on top of the replica's.
+        int below = drawing.elementCount();
+        if (row.isTall()) {
+            records(row, node, cells, signs);
+        } else if (frame.level() == ZoomLevel.ROWS && cells.width() >= RECORDS_BESIDE_FROM) {
+            end(node, partition, role, new Box(cells.x(), cells.y(), END_WIDTH, cells.height()));
+            double x = cells.x() + END_WIDTH + 2 * AIR;
+            Box rest = new Box(x, cells.y(), cells.right() - x, cells.height());
+            log(
+                    node,
+                    partition,
+                    new RowWindows(scene, frame.level()).of(partition, rest),
+                    rest,
+                    signs);
+        } else {
+            end(node, partition, role, cells);
+        }
+        drawing.add(below, scene.element(node, partition, signs, whole));
+    }
+
+    // ---- tall rows -----------------------------------------------------------------------------
+
+    private void records(GridRow row, NodeView node, Box cells, Signs signs) {
+        PartitionView partition = row.partition();
+        Tint on = Grid.ground(node);
+        OffsetWindow window = new RowWindows(scene, frame.level()).of(partition, cells);
+        ReplicaView log = partition.log(node.id());
+        LogDrawing drawn = log(node, partition, window, cells, signs);
+        List<Cell> shown = drawn == null ? List.of() : drawn.row().cells(window);
+        if (drawn != null && partition.leader() == node.id() && row.hasSecondLine()) {
+            offsets(drawn, row.secondLine(cells));
+        }
+        if (shown.isEmpty()) {
+            noRecords(node, log == null ? 0 : partition.logEnd() - log.logEndOffset(), cells);
+        }
+        for (Note note : scene.notes(node, partition, shown)) {
+            Range at = note.meaning().offsets();
+            // News stands at the right, so that the word for the role keeps its place.
+            double edge = note.look() == Note.Look.FILLED_PILL ? cells.right() : cells.x();
+            double x = at == null ? edge : window.x(at.from());
+            List<Placer.Place> places = new ArrayList<>();
+            places.add(new Placer.Place(row.words(cells), x, on));
+            if (row.hasSecondLine()) {
+                places.add(new Placer.Place(row.secondLine(cells), x, on));
+            }
+            placer.add(note, places);
+        }
+        if (log != null && partition.leader() == node.id() && !row.hasSecondLine()) {
+            lastOffset(log, window, row.words(cells), on);
+        }
+    }
+
+    /// @return null if the broker has no log yet
+    private @Nullable LogDrawing log(
+            NodeView node, PartitionView partition, OffsetWindow window, Box cells, Signs signs) {
+        ReplicaView log = partition.log(node.id());
+        if (log == null) {
+            return null;
+        }
+        double height =
+                window.detail() == Detail.NAMED
+                        ? cells.height()
+                        : Math.min(SQUARE_HEIGHT, cells.height());
+        Box box =
+                new Box(cells.x(), Math.floor(cells.centreY() - height / 2), cells.width(), height);
+        LogTrack track = new LogTrack(drawing, palette, box, window, Grid.ground(node), signs);
+        LogDrawing drawn = new LogDrawing(scene.row(node, partition, log, window), track);
+        drawn.draw(scene.wantedRecords());
+        new LogElements(drawn).addCells(scene.isExplored());
+        return drawn;
+    }
+
+    /// Without it, logs of different lengths would look alike.
+    private void lastOffset(ReplicaView log, OffsetWindow window, Box line, Tint on) {
+        long last = Math.min(window.to(), log.logEndOffset()) - 1;
+        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
+        SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Ink.MUTED, replica);
+        boolean isNamed = scene.isNamed(meaning);
+        if (last >= window.from()
+                && scene.explains(Term.OFFSET)
+                && (isNamed || window.from() > 0)) {
+            String text = grouped(last);
+            double x =
+                    window.x(last) + (window.cellWidth() - drawing.width(text, TextStyle.BODY)) / 2;
+            placer.add(
+                    new Note(
+                            "offsets-" + log.id() + "@" + log.node(),
+                            List.of(text),
+                            Note.Look.QUIET,
+                            meaning,
+                            isNamed,
+                            ""),
+                    List.of(new Placer.Place(line, x, on)));
+        }
+    }
+
+    /// Below each record of the leader, or only below the last one if the numbers are too wide.
+    private void offsets(LogDrawing drawn, Box line) {
+        OffsetWindow window = drawn.track().window();
+        ReplicaView log = drawn.row().log();
+        long end = Math.min(window.to(), log.logEndOffset());
+        if (end <= window.from() || !scene.explains(Term.OFFSET)) {
+            return;
+        }
+        double widest = drawing.width(grouped(end - 1), TextStyle.MONO);
+        long from = widest + AIR <= window.pitch() ? window.from() : end - 1;
+        List<Box> boxes = new ArrayList<>();
+        for (long offset = from; offset < end; offset++) {
+            String text = grouped(offset);
+            double width = drawing.width(text, TextStyle.MONO);
+            double x = drawn.track().cell(offset).centreX() - width / 2;
+            // The wire to the readers begins behind the last cell.
+            x = Math.max(line.x(), Math.min(x, drawn.track().cell(offset).right() - width));
+            drawing.label(x, line.centreY(), text, TextStyle.MONO, Ink.MUTED, drawn.track().on());
+            boxes.add(new Box(x, line.y(), width, line.height()));
+        }
+        Box all = Box.union(boxes);
+        placer.take(all);
+        Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
+        SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Ink.ACCENT, replica);
+        if (scene.isNamed(meaning)) {
+            Box last = drawn.track().cell(end - 1);
+            Box box = all.union(new Box(last.x(), line.y(), last.width(), line.height()));
+            drawing.sign(drawn.row().id("offsets"), "", box, meaning);
+        }
+    }
+
+    /// An empty place means no replica, so a replica without visible records has an outline.
+    private void noRecords(NodeView node, long behind, Box cells) {
+        Tint edge = Tint.of(node.isUp() ? Ink.FAINT : Ink.DEAD_BORDER);
+        drawing.add(new Shape.Plate(cells, RADIUS, null, edge, 1, Shape.Dash.DOTTED));
+        // A running follower has a note for that.
+        if (behind > 0 && !node.isUp()) {
+            String text = say("%s behind", grouped(behind));
+            if (drawing.width(text, TextStyle.SMALL) + AIR <= cells.width()) {
+                Tint ink = Tint.of(Ink.DEAD_TEXT);
+                drawing.labelCentred(
+                        cells.centreX(),
+                        cells.centreY(),
+                        text,
+                        TextStyle.SMALL,
+                        ink,
+                        Grid.ground(node));
+            }
+        }
+    }
+
+    // ---- low rows ------------------------------------------------------------------------------
+
+    /// Filled: in sync. A dashed edge: out of sync. A pale edge: its broker is down.
+    private void end(NodeView node, PartitionView partition, ReplicaRole role, Box box) {
+        int hue = scene.hue(partition.id());
+        Tint on = Grid.ground(node);
+        boolean isDot = frame.level() == ZoomLevel.MATRIX;
+
+        Tint fill =
+                switch (role) {
+                    case LEADER -> Tint.mix(Ink.hueText(hue), DEEP, Ink.hue(hue));
+                    case IN_SYNC -> Tint.mix(Ink.hue(hue), palette.paleShare(), on);
+                    case OUT_OF_SYNC, GONE -> on;
+                };
+        Tint edge =
+                switch (role) {
+                    case LEADER, IN_SYNC -> null;
+                    case OUT_OF_SYNC -> Tint.of(Ink.WARNING);
+                    case GONE -> Tint.of(Ink.DEAD_BORDER);
+                };
+        Shape.Dash dash = role == ReplicaRole.OUT_OF_SYNC ? Shape.Dash.DASHED : Shape.Dash.SOLID;
+        // A leader's dot is a square, so that the shape tells it too.
+        double radius = !isDot ? RADIUS : role == ReplicaRole.LEADER ? 2 : DOT / 2;
+        drawing.add(new Shape.Plate(box, radius, fill, edge, edge == null ? 0 : 1.5, dash));
+        if (isDot && role == ReplicaRole.GONE) {
+            drawing.add(new Shape.Icon(Shape.Glyph.CROSS, box, Tint.of(Ink.DEAD_TEXT)));
+        }
+        Ink ink =
+                switch (role) {
+                    case LEADER, IN_SYNC -> palette.letterOn(fill);
+                    case OUT_OF_SYNC -> Ink.WARNING_TEXT;
+                    case GONE -> Ink.DEAD_TEXT;
+                };
+        ReplicaView log = partition.log(node.id());
+        String number = log == null || isDot ? "" : grouped(log.logEndOffset());
+        words(scene.notes(node, partition, List.of()), number, box, ink, fill);
+    }
+
+    /// A low cell has room for one note. The number gives way only to a loss, and to a note that a
+    /// text refers to.
+    private void words(List<Note> notes, String number, Box box, Ink ink, Tint fill) {
+        double room = box.width() - 2 * AIR;
+        double numberWidth = drawing.width(number, TextStyle.MONO);
+        double used = 0;
+        for (Note note :
+                notes.stream().sorted(Comparator.comparing(it -> !it.isNamed())).toList()) {
+            boolean isNews = note.isNamed() || note.meaning().sign() == Sign.LOST;
+            double left = used > 0 ? 0 : room - (isNews ? 0 : numberWidth + AIR);
+            Optional<String> text =
+                    note.forms().stream()
+                            .filter(form -> drawing.width(form, TextStyle.SMALL_STRONG) <= left)
+                            .findFirst();
+            Sign sign = note.meaning().sign();
+            if (text.isPresent()) {
+                double x = box.x() + AIR;
+                used =
+                        drawing.label(
+                                        x,
+                                        box.centreY(),
+                                        text.get(),
+                                        TextStyle.SMALL_STRONG,
+                                        ink,
+                                        fill)
+                                - box.x();
+                drawing.add(note.element(text.get(), box));
+            } else if (sign == Sign.LEADER || sign == Sign.FOLLOWER) {
+                // The look of the cell says it.
+                drawing.add(note.element("", box));
+            } else {
+                placer.add(note, List.of());
+            }
+        }
+        if (!number.isEmpty() && used + numberWidth <= room) {
+            drawing.labelRight(box.right() - AIR, box.centreY(), number, TextStyle.MONO, ink, fill);
+        }
+    }
+
+    private void folded(GridRow row, NodeView node, Box cells) {
+        long led = row.partitions().stream().filter(each -> each.leader() == node.id()).count();
+        Tint ink = Tint.of(node.isUp() ? Ink.MUTED : Ink.DEAD_TEXT);
+        Stream.of(say("leads %s", grouped(led)), grouped(led))
+                .filter(text -> led > 0 && drawing.width(text, TextStyle.SMALL) <= cells.width())
+                .findFirst()
+                .ifPresent(text ->
+                        drawing.labelCentred(
+                                cells.centreX(),
+                                cells.centreY(),
+                                text,
+                                TextStyle.SMALL,
+                                ink,
+                                Grid.ground(node)));
+    }
+}

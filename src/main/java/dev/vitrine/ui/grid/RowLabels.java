@@ -1,0 +1,133 @@
+package dev.vitrine.ui.grid;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Placer;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.List;
+
+/// Writes the names at the left of the rows. A tall row has the whole name of its partition, and a
+/// low row has its number below the name of the topic.
+record RowLabels(Grid grid) {
+
+    static final TextStyle STYLE = TextStyle.STRONG;
+
+    private static final Tint ON = Tint.of(Ink.STAGE);
+    private static final double LINE = 16;
+
+    /// Keeps the number of a row from reading as a part of the words before it.
+    private static final double APART = 14;
+
+    void draw() {
+        for (GridFrame.TopicPlace topic : grid.frame().topics()) {
+            if (!grid.frame().isTall() || grid.scene().isExplored()) {
+                heading(topic);
+            }
+            for (GridRow row : topic.rows()) {
+                if (row.isFolded()) {
+                    folded(row);
+                } else {
+                    name(row);
+                }
+            }
+        }
+    }
+
+    private void heading(GridFrame.TopicPlace place) {
+        Box column = grid.frame().labels();
+        String name = place.topic().name();
+        String text = grid.above().fitName(name, column.width(), STYLE);
+        Box box = write(text, place.y(), Ink.TEXT);
+        grid.above()
+                .add(
+                        new DrawnElement(
+                                "topic-" + name,
+                                DrawnElement.Role.NOTE,
+                                name,
+                                "",
+                                say("Topic %s", name),
+                                box,
+                                new Subject.OfTopic(name)));
+    }
+
+    private void folded(GridRow row) {
+        Box cells = row.cells(grid.frame().labels());
+        String text = say("%s empty", grouped(row.partitions().size()));
+        Box box = write(grid.above().fit(text, cells.width(), STYLE), cells.centreY(), Ink.MUTED);
+        String topic = row.partition().id().topic();
+        grid.above()
+                .add(
+                        new DrawnElement(
+                                "folded-" + topic,
+                                DrawnElement.Role.NOTE,
+                                text,
+                                "",
+                                say(
+                                        "%s partitions of %s have no records",
+                                        row.partitions().size(), topic),
+                                box,
+                                new Subject.OfTopic(topic)));
+    }
+
+    private void name(GridRow row) {
+        DrawingBuilder drawing = grid.above();
+        TopicPartition id = row.partition().id();
+        Box cells = row.cells(grid.frame().labels());
+        String text;
+        if (!row.isTall()) {
+            text = Integer.toString(id.partition());
+        } else if (grid.scene().explains(Term.PARTITION)) {
+            text = drawing.fit(id, cells.width(), STYLE);
+        } else {
+            text = drawing.fitName(id.topic(), cells.width(), STYLE);
+        }
+        double y = row.isTall() ? cells.centreY() - LINE / 2 : cells.centreY();
+        Box box = write(text, y, Ink.hueText(grid.scene().hue(id)));
+        Box line =
+                row.isTall()
+                        ? new Box(cells.x(), y + LINE / 2, cells.width(), LINE)
+                        : new Box(
+                                cells.x(), cells.y(), box.x() - APART - cells.x(), cells.height());
+        for (Note note : grid.scene().notes(row.partition())) {
+            grid.placer()
+                    .add(
+                            note,
+                            List.of(
+                                    row.isTall()
+                                            ? Placer.Place.rightIn(line, ON)
+                                            : Placer.Place.leftIn(line, ON)));
+        }
+        if (grid.scene().isExplored()) {
+            drawing.add(
+                    new DrawnElement(
+                                    "row-" + id,
+                                    DrawnElement.Role.BUTTON,
+                                    id.toString(),
+                                    "",
+                                    say("Open %s: its replicas, one below the other", id),
+                                    new Box(cells.x(), box.y(), cells.width(), box.height()))
+                            .with(new GridButton.Open(id)));
+        }
+    }
+
+    /// At the right edge of the column.
+    private Box write(String text, double y, Ink ink) {
+        double x = grid.frame().labels().right() - grid.above().width(text, STYLE);
+        Shape.Label label = grid.above().line(x, y, text, STYLE, Tint.of(ink), ON);
+        grid.above().add(label);
+        grid.placer().take(label.box());
+        return label.box();
+    }
+}

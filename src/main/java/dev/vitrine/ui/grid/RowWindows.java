@@ -1,0 +1,39 @@
+package dev.vitrine.ui.grid;
+
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.OffsetWindow;
+
+/// Chooses the offsets that a tall row shows: the newest ones, or those that a text refers to. They
+/// are the same on every broker. A long log scrolls, and its cells keep their size.
+record RowWindows(GridScene scene, ZoomLevel level) {
+
+    /// Short names fit into a cell of this pitch.
+    private static final double NAMED_PITCH = 44;
+
+    private static final int NAMED_MIN = 3;
+    private static final double SQUARE_PITCH = 16;
+
+    /// @param cells the place of a replica
+    OffsetWindow of(PartitionView partition, Box cells) {
+        Range named = scene.namedOffsets(partition.id());
+        double width = cells.width() + Detail.NAMED.gap();
+        int columns = Math.max(NAMED_MIN, (int) (width / NAMED_PITCH));
+        if (named != null && named.size() > columns) {
+            columns = (int) Math.min(named.size(), (long) (width / SQUARE_PITCH));
+        }
+        double pitch = Math.floor(width / columns);
+        if (level == ZoomLevel.LANES) {
+            pitch = SQUARE_PITCH;
+            columns = (int) (width / pitch);
+        }
+        long start =
+                partition.logs().stream().mapToLong(ReplicaView::logStartOffset).min().orElse(0);
+        long from = Math.max(start, scene.reach(partition, columns / 2) - columns);
+        return new OffsetWindow(
+                cells.x(), pitch, named == null ? from : Math.min(from, named.from()), columns);
+    }
+}

@@ -1,0 +1,21 @@
+package dev.vitrine.ui.sign;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.SignMeaning;
+
+/// The value of an invisible element: a text refers to this sign, and it is not drawn.
+public record Dropped(SignMeaning meaning, Cause cause) implements DrawnElement.Value {
+
+    public enum Cause {
+        NO_ROOM,
+        /// Only the brokers' cards have this sign, and they have no room.
+        NOT_IN_GRID
+    }
+
+    public DrawnElement element(String id) {
+        return new DrawnElement(
+                        "dropped-" + id, DrawnElement.Role.SIGN, "", "", "", new Box(0, 0, 0, 0))
+                .with(this);
+    }
+}

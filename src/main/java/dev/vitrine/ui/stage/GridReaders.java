@@ -1,0 +1,466 @@
+package dev.vitrine.ui.stage;
+
+import static dev.vitrine.text.Texts.say;
+import static dev.vitrine.ui.draw.NumberFormats.grouped;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.projection.snapshot.Snapshot.Lag;
+import dev.vitrine.projection.snapshot.Snapshot.Link;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.grid.Readers;
+import dev.vitrine.ui.grid.Readers.Member;
+import dev.vitrine.ui.grid.Readers.Reading;
+import dev.vitrine.ui.model.LagText;
+import dev.vitrine.ui.sign.Note;
+import dev.vitrine.ui.sign.Note.Look;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.workload.ConsumerPlan;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Says for each column of readers in the grid who reads which partition, and how far.
+record GridReaders(
+        StageContent content, RecordContents contents, Highlight highlight, GridNotes notes) {
+
+    /// The elements get their places in the grid.
+    private static final Box NOWHERE = new Box(0, 0, 0, 0);
+
+    /// The groups in the order of their arrival, and then the consumers without one.
+    List<Readers> all() {
+        Map<String, List<StageClient>> groups = new LinkedHashMap<>();
+        if (options().showsInternals()) {
+            content.groups().forEach(group -> groups.put(group.name(), new ArrayList<>()));
+        }
+        List<Readers> alone = new ArrayList<>();
+        for (StageClient client : StageClient.right(content)) {
+            // In free play a frame stands for a group that a coordinator has.
+            if (client.groupName().isEmpty()
+                    || (options().showsInternals() && client.group() == null && !client.isHere())) {
+                alone.add(alone(client));
+            } else {
+                groups.computeIfAbsent(client.groupName(), _ -> new ArrayList<>()).add(client);
+            }
+        }
+        coming().forEach(plan -> groups.computeIfAbsent(plan.group(), _ -> new ArrayList<>()));
+        List<Readers> all = new ArrayList<>();
+        groups.keySet().stream()
+                .sorted(Comparator.comparingInt(this::ordinal))
+                .forEach(name -> all.add(group(name, groups.getOrDefault(name, List.of()))));
+        all.addAll(alone);
+        return all;
+    }
+
+    private StageOptions options() {
+        return content.options();
+    }
+
+    private int ordinal(String name) {
+        GroupView group = content.snapshot().group(name);
+        return group == null ? Integer.MAX_VALUE : group.ordinal();
+    }
+
+    /// The consumers that the step will start.
+    private List<ConsumerPlan> coming() {
+        return Stream.concat(options().actions().stream(), options().turn().stream())
+                .flatMap(each ->
+                        each instanceof Action.StartConsumer(var plan)
+                                ? Stream.of(plan)
+                                : Stream.empty())
+                .filter(plan -> content.snapshot().client(plan.name()) == null)
+                .distinct()
+                .toList();
+    }
+
+    // ---- a column ------------------------------------------------------------------------------
+
+    private Readers group(String name, List<StageClient> clients) {
+        GroupView group = content.snapshot().group(name);
+        Ink ink = group == null ? Ink.MUTED : ClientColours.ink(group);
+        GroupHead head = new GroupHead(name, group, ink, content);
+        Subject subject = new Subject.OfGroup(name);
+        List<Subject> about = new ArrayList<>(List.of(subject));
+        clients.forEach(client -> about.add(new Subject.OfClient(client.name())));
+        Map<TopicPartition, List<Member>> owners = new LinkedHashMap<>();
+        List<Member> spare = new ArrayList<>();
+        Set<TopicPartition> inView =
+                content.partitions().stream().map(PartitionView::id).collect(Collectors.toSet());
+        for (StageClient client :
+                clients.stream().sorted(Comparator.comparingInt(it -> -rank(it))).toList()) {
+            Membership membership = new Membership(client);
+            // A member that has stopped keeps its partitions until it has left.
+            List<TopicPartition> own =
+                    options().showsInternals() || !client.isHere()
+                            ? membership.assigned()
+                            : membership.owned();
+            Member member = member(client);
+            own.forEach(id -> owners.computeIfAbsent(id, _ -> new ArrayList<>()).add(member));
+            if (own.stream().noneMatch(inView::contains)) {
+                spare.add(member);
+            }
+        }
+        List<ConsumerPlan> plans =
+                coming().stream().filter(plan -> plan.group().equals(name)).toList();
+        spare.addAll(0, plans.stream().map(this::outline).toList());
+        Map<TopicPartition, Lag> lags = new LinkedHashMap<>();
+        Set<String> topics = new HashSet<>();
+        (group == null ? List.<Lag>of() : group.lags()).forEach(lag -> lags.put(lag.id(), lag));
+        lags.keySet().forEach(id -> topics.add(id.topic()));
+        owners.keySet().forEach(id -> topics.add(id.topic()));
+        clients.stream()
+                .filter(it -> it.member() == null)
+                .forEach(it -> topics.addAll(it.topics()));
+        plans.forEach(plan -> topics.addAll(plan.topics()));
+        Map<TopicPartition, Reading> rows = new LinkedHashMap<>();
+        for (PartitionView partition : content.partitions()) {
+            TopicPartition id = partition.id();
+            if (topics.contains(id.topic())) {
+                Member owner = owner(head, owners.getOrDefault(id, List.of()));
+                rows.put(id, reading(head, about, partition, owner, lags.get(id)));
+            }
+        }
+        boolean isSelected = highlight.has(subject) && !options().isLesson();
+        int rank = clients.stream().mapToInt(this::rank).max().orElse(0);
+        return new Readers(
+                name,
+                options().explains(Term.CONSUMER_GROUP) && !name.isEmpty()
+                        ? List.of(head.title(), name)
+                        : List.of(""),
+                ink,
+                head.element(NOWHERE),
+                isSelected || isNamed(subject) ? Integer.MAX_VALUE : rank,
+                isSelected,
+                group == null ? List.of() : ofGroup(group, about, ink),
+                clients.stream().map(StageClient::name).toList(),
+                rows,
+                spare);
+    }
+
+    private int rank(StageClient client) {
+        if (client.isLit(highlight) || isNamed(new Subject.OfClient(client.name()))) {
+            return 2;
+        }
+        return client.isHere() || client.member() != null ? 1 : 0;
+    }
+
+    private boolean isNamed(Subject thing) {
+        return options().references().stream().anyMatch(each -> each.subjects().contains(thing));
+    }
+
+    private List<Note> ofGroup(GroupView group, List<Subject> about, Ink ink) {
+        Subject subject = about.getFirst();
+        List<Note> all = new ArrayList<>();
+        if (group.state().isRebalancing() && options().explains(Term.REBALANCE)) {
+            SignMeaning meaning = SignMeaning.of(Sign.STATE, Ink.WARNING_TEXT, subject);
+            all.add(
+                    notes.note(
+                            "state-group-" + group.name(),
+                            Look.FILLED_PILL,
+                            meaning,
+                            say("rebalancing")));
+        }
+        if (options().explains(Term.LAG) && group.isLagKnown()) {
+            SignMeaning meaning = new SignMeaning(Sign.LAG, about, null, ink);
+            all.add(
+                    notes.note(
+                            "lag-" + group.name(),
+                            Look.STRONG,
+                            meaning,
+                            say("lag %s", LagText.total(group.lags()))));
+        }
+        SignMeaning generation = SignMeaning.of(Sign.GENERATION, ink, subject);
+        if (options().refersTo(generation)) {
+            String text = say("generation %s", grouped(group.generation()));
+            all.add(notes.note("generation-" + group.name(), Look.PILL, generation, text));
+        }
+        return all;
+    }
+
+    /// It reads what it has fetched lately, and commits nothing.
+    private Readers alone(StageClient client) {
+        Member member = member(client);
+        Subject subject = new Subject.OfClient(client.name());
+        Map<TopicPartition, Reading> rows = new LinkedHashMap<>();
+        ClientView view = client.view();
+        for (Link link : view == null ? List.<Link>of() : view.links()) {
+            for (TopicPartition id : link.fetched()) {
+                rows.put(
+                        id,
+                        new Reading(
+                                member,
+                                Lag.UNKNOWN,
+                                null,
+                                null,
+                                unowned(subject, id, ""),
+                                List.of()));
+            }
+        }
+        boolean hasRow =
+                content.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));
+        return new Readers(
+                client.name(),
+                List.of(options().explains(Term.CONSUMER_GROUP) ? say("no group") : ""),
+                ClientColours.ink(client),
+                new DrawnElement(
+                        "alone-" + client.name(),
+                        DrawnElement.Role.NOTE,
+                        client.name(),
+                        "",
+                        say("no group"),
+                        NOWHERE,
+                        subject),
+                rank(client),
+                false,
+                List.of(),
+                List.of(client.name()),
+                rows,
+                hasRow ? List.of() : List.of(member));
+    }
+
+    // ---- a member ------------------------------------------------------------------------------
+
+    private Member member(StageClient client) {
+        ClientView view = client.view();
+        List<Note> own = new ArrayList<>(view == null ? List.of() : notes.obstacles(view));
+        List<Subject> about = new ArrayList<>(List.of(new Subject.OfClient(client.name())));
+        ClientState state = ClientState.of(client, content, contents);
+        if (state == null
+                && client.member() != null
+                && client.member().assignment().isEmpty()
+                && client.group() != null
+                && !client.group().state().isRebalancing()) {
+            state = ClientState.IDLE;
+        }
+        if (state != null) {
+            Note note = state.note(notes, client.name());
+            if (note.isNamed() || (state != ClientState.WORKING && state != ClientState.BUSY)) {
+                own.addFirst(note);
+            }
+        }
+        Ink ink = ClientColours.ink(client);
+        for (Pipeline pipeline : content.pipelines()) {
+            if (pipeline.reader().name().equals(client.name())) {
+                ClientView writer = pipeline.writer();
+                about.add(new Subject.OfClient(writer.name()));
+                SignMeaning meaning = SignMeaning.of(Sign.NOTE, Ink.MUTED, about.getLast());
+                own.add(
+                        notes.note(
+                                "writes-" + writer.name(),
+                                Look.QUIET,
+                                meaning,
+                                say("writes to %s", writer.topic())));
+            }
+        }
+        if (options().showsInternals()) {
+            own.addAll(internals(client, state));
+        }
+        String tip = say("client id %s", client.name());
+        return new Member(
+                ClientCard.name(client, options()),
+                ClientCard.element(client, options(), tip, NOWHERE)
+                        .with(new SignMeaning(null, about, null, ink)),
+                client.isHere(),
+                client.isLit(highlight) && !options().isLesson(),
+                own);
+    }
+
+    /// What free play says about a consumer where its card has room.
+    private List<Note> internals(StageClient client, @Nullable ClientState state) {
+        Subject subject = new Subject.OfClient(client.name());
+        List<Note> all = new ArrayList<>();
+        StaleBadge stale = StaleBadge.of(content.snapshot(), client.name(), content.nowMs());
+        if (stale != null && !stale.over()) {
+            SignMeaning meaning = SignMeaning.of(Sign.METADATA, Ink.WARNING_TEXT, subject);
+            all.add(
+                    notes.note("stale-" + client.name(), Look.PILL, meaning, stale.text())
+                            .withTip(stale.tip()));
+        }
+        QuotaNotes.badge(content.snapshot(), client)
+                .ifPresent(badge ->
+                        all.add(
+                                notes.note(
+                                        "throttled-" + client.name(),
+                                        Look.PILL,
+                                        SignMeaning.of(Sign.THROTTLED, badge.ink(), subject),
+                                        badge.text())));
+        SignMeaning quiet = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
+        // A bare number would read as a lag.
+        new ConsumerSummary(content, client, state)
+                .asides(ClientDetail.SHORT).stream()
+                        .findFirst()
+                        .ifPresent(text ->
+                                all.add(
+                                        notes.note(
+                                                "has-read-" + client.name(),
+                                                Look.QUIET,
+                                                quiet,
+                                                text)));
+        return all;
+    }
+
+    private Member outline(ConsumerPlan plan) {
+        Subject subject = new Subject.OfClient(plan.name());
+        String name = TurnControl.nameOf(plan.name());
+        SignMeaning state = SignMeaning.of(Sign.NOTE, Ink.MUTED, subject);
+        return new Member(
+                name,
+                new DrawnElement(
+                                "outline-" + plan.name(),
+                                DrawnElement.Role.SIGN,
+                                name,
+                                "",
+                                "",
+                                NOWHERE)
+                        .with(new SignMeaning(null, List.of(subject), null, Ink.TEXT)),
+                false,
+                false,
+                List.of(
+                        notes.note(
+                                "coming-" + plan.name(), Look.QUIET, state, say("not here yet"))));
+    }
+
+    /// The members of a share group read a partition together, so they have one card.
+    private static @Nullable Member owner(GroupHead head, List<Member> members) {
+        if (members.size() <= 1) {
+            return members.isEmpty() ? null : members.getFirst();
+        }
+        String names = members.stream().map(Member::name).collect(Collectors.joining(", "));
+        DrawnElement element =
+                new DrawnElement(
+                        "members-" + head.name(),
+                        DrawnElement.Role.MEMBER,
+                        names,
+                        "OWNS",
+                        names,
+                        NOWHERE,
+                        new Subject.OfGroup(head.name()));
+        return new Member(
+                say("%s {member|members}", members.size()), element, true, false, List.of());
+    }
+
+    // ---- a row ---------------------------------------------------------------------------------
+
+    private Reading reading(
+            GroupHead head,
+            List<Subject> readers,
+            PartitionView partition,
+            @Nullable Member owner,
+            @Nullable Lag lag) {
+        TopicPartition id = partition.id();
+        List<Subject> about = new ArrayList<>(readers);
+        about.add(new Subject.OfReplica(id.topic(), id.partition(), partition.leader()));
+        String at = "-" + id + "-" + head.name();
+        GroupView group = head.group();
+        boolean knowsCommits = options().explains(Term.COMMITTED_OFFSET);
+        SignMeaning flag = new SignMeaning(Sign.COMMITTED, about, null, head.ink());
+        Note committed = null;
+        Note waiting = null;
+        if (lag != null && lag.lag() != Lag.UNKNOWN) {
+            String offset = grouped(lag.committed());
+            committed =
+                    notes.note(
+                                    "committed" + at,
+                                    Look.STRONG,
+                                    flag.at(lag.committed(), lag.committed() + 1),
+                                    say(
+                                            group != null && group.isShared()
+                                                    ? "done up to %s"
+                                                    : "committed %s",
+                                            offset),
+                                    offset)
+                            .withTip(Tooltips.of(lag));
+            waiting =
+                    waiting(partition, lag, new SignMeaning(Sign.LAG, about, null, head.ink()), at);
+        } else if (partition.highWatermark() > 0 || options().refersTo(flag)) {
+            committed =
+                    notes.note("committed" + at, Look.QUIET, flag, say("nothing committed"), "–")
+                            .withTip(lag == null ? "" : Tooltips.of(lag));
+            waiting =
+                    notes.note(
+                                    "lag" + at,
+                                    Look.QUIET,
+                                    SignMeaning.of(Sign.NOTE, Ink.MUTED, about.getFirst()),
+                                    "–")
+                            .withTip(lag == null ? "" : Tooltips.of(lag));
+        }
+        return new Reading(
+                owner,
+                lag == null ? Lag.UNKNOWN : lag.lag(),
+                knowsCommits ? committed : null,
+                knowsCommits || options().explains(Term.LAG) ? waiting : null,
+                unowned(readers.getFirst(), id, at),
+                group == null ? List.of() : continued(group, id, about, at));
+    }
+
+    private Note waiting(PartitionView partition, Lag lag, SignMeaning meaning, String at) {
+        String count = grouped(lag.lag());
+        if (lag.lag() == 0) {
+            return notes.note("lag" + at, Look.QUIET, SignMeaning.of(Sign.NOTE, Ink.MUTED), count);
+        }
+        // The lag also counts markers and deleted records, which wait for nobody.
+        ReplicaView log = partition.log(partition.leader());
+        boolean areRecords =
+                log != null
+                        && log.transactions().isEmpty()
+                        && Math.max(log.logStartOffset(), log.compactedTo()) <= lag.committed();
+        String text = say(areRecords ? "%s waiting" : "lag %s", count);
+        return notes.note(
+                        "lag" + at,
+                        Look.STRONG,
+                        meaning.at(lag.committed(), lag.highWatermark()),
+                        text,
+                        count)
+                .withTip(Tooltips.of(lag));
+    }
+
+    private Note unowned(Subject readers, TopicPartition id, String at) {
+        Subject partition = new Subject.OfPartition(id.topic(), id.partition());
+        SignMeaning meaning =
+                SignMeaning.of(Sign.NOBODY_READS, Ink.WARNING_TEXT, readers, partition);
+        return notes.note(
+                "nobody-reads" + at, Look.STRONG, meaning, say("nobody reads"), say("nobody"));
+    }
+
+    private List<Note> continued(
+            GroupView group, TopicPartition id, List<Subject> about, String at) {
+        SignMeaning meaning =
+                new SignMeaning(Sign.CONTINUED, about, null, ClientColours.ink(group));
+        if (!options().refersTo(meaning)) {
+            return List.of();
+        }
+        Readings readings = new ReaderMarks(content, contents).readings(group, id, List.of());
+        Readings.Break last = readings.lastBreak();
+        if (last == null) {
+            return List.of();
+        }
+        long offset = readings.began(last);
+        String number = grouped(offset);
+        String text = say(last.goesBack() ? "went back to %s" : "continued at %s", number);
+        return List.of(
+                notes.note(
+                        "continued" + at,
+                        Look.PILL,
+                        meaning.at(offset, offset + 1),
+                        text,
+                        say("from %s", number)));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.projection.snapshot.Snapshot;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import java.util.List;
+
+/// Draws the words that a lesson pins to things, on top of a finished drawing. The player passes a
+/// pin on only when the facts of its step hold.
+final class Pins {
+
+    private static final double WIDTH_MAX = 260;
+
+    private Pins() {}
+
+    static void draw(DrawingBuilder drawing, Drawing stage, StageContent content) {
+        List<Reference> pins =
+                content.options().references().stream()
+                        .filter(each -> each.sign() == Sign.PIN)
+                        .toList();
+        if (pins.isEmpty()) {
+            return;
+        }
+        PillPlaces room = new PillPlaces(stage);
+        for (int i = 0; i < pins.size(); i++) {
+            Reference pin = pins.get(i);
+            List<DrawnElement> things = things(pin, stage, content.snapshot());
+            if (things.isEmpty()) {
+                continue;
+            }
+            DrawnElement first = things.getFirst();
+            Box thing =
+                    pin.offsets() == null
+                            ? first.bounds()
+                            : Box.union(things.stream().map(DrawnElement::bounds).toList());
+            String text = drawing.fit(pin.phrase(), WIDTH_MAX, TextStyle.STRONG);
+            boolean isLog = first.role() == DrawnElement.Role.REPLICA || pin.offsets() != null;
+            Box place = room.beside(thing, drawing.pillWidth(text), isLog);
+            if (!place.overlaps(thing)) {
+                double x = Math.clamp(place.centreX(), thing.x(), thing.right());
+                double edge = place.y() < thing.y() ? thing.y() : thing.bottom();
+                drawing.add(new Shape.Line(x, place.centreY(), x, edge, 1.5, Tint.of(Ink.ACCENT)));
+            }
+            Box box = drawing.pill(place.centreX(), place.centreY(), text, Ink.ACCENT, true);
+            drawing.sign(
+                    "pin-" + i,
+                    text,
+                    box,
+                    new SignMeaning(Sign.PIN, pin.subjects(), pin.offsets(), Ink.ACCENT));
+        }
+    }
+
+    /// Of several replicas, the leader stands for the partition.
+    private static List<DrawnElement> things(Reference pin, Drawing stage, Snapshot snapshot) {
+        if (pin.things().isEmpty()) {
+            return List.of();
+        }
+        Sign sign = pin.offsets() == null ? null : Sign.RECORDS;
+        Reference thing = new Reference("", "", "", true, "", sign, pin.things(), pin.offsets());
+        List<DrawnElement> all = NamedElements.of(thing, stage.elements()).elements();
+        List<DrawnElement> leading =
+                all.stream().filter(each -> isOfLeader(each, snapshot)).toList();
+        return leading.isEmpty() ? all : leading;
+    }
+
+    private static boolean isOfLeader(DrawnElement element, Snapshot snapshot) {
+        if (element.subject() instanceof Subject.OfReplica(String topic, int number, int node)) {
+            PartitionView partition = snapshot.partition(topic, number);
+            return partition != null && partition.leader() == node;
+        }
+        return false;
+    }
+}

@@ -1,0 +1,206 @@
+package dev.vitrine.ui.stage;
+
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.RecordHighlight;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.grid.GridScene;
+import dev.vitrine.ui.grid.Readers;
+import dev.vitrine.ui.log.Cell;
+import dev.vitrine.ui.log.Detail;
+import dev.vitrine.ui.log.LogMark;
+import dev.vitrine.ui.log.LogRow;
+import dev.vitrine.ui.log.OffsetWindow;
+import dev.vitrine.ui.log.ReplicaRole;
+import dev.vitrine.ui.log.Signs;
+import dev.vitrine.ui.log.Truncation;
+import dev.vitrine.ui.sign.Note;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What the grid shows of the stage's content.
+final class StageScene implements GridScene {
+
+    private final StageContent content;
+    private final RecordContents contents;
+    private final Highlight highlight;
+    private final RecordHighlight wanted;
+    private final GridNotes notes;
+    private final List<Readers> readers;
+
+    StageScene(
+            StageContent content,
+            RecordContents contents,
+            Highlight highlight,
+            RecordHighlight wanted) {
+        this.content = content;
+        this.contents = contents;
+        this.highlight = highlight;
+        this.wanted = wanted;
+        this.notes = new GridNotes(content, contents);
+        this.readers = new GridReaders(content, contents, highlight, notes).all();
+    }
+
+    StageContent content() {
+        return content;
+    }
+
+    RecordContents contents() {
+        return contents;
+    }
+
+    Highlight highlight() {
+        return highlight;
+    }
+
+    GridNotes notes() {
+        return notes;
+    }
+
+    @Override
+    public List<NodeView> brokers() {
+        return content.brokers();
+    }
+
+    @Override
+    public List<TopicView> topics() {
+        return content.topics().stream().filter(topic -> !topic.partitions().isEmpty()).toList();
+    }
+
+    @Override
+    public List<Readers> readers() {
+        return readers;
+    }
+
+    @Override
+    public boolean awaitsReaders() {
+        return content.options().showsInternals();
+    }
+
+    @Override
+    public boolean isExplored() {
+        return content.isExplored();
+    }
+
+    @Override
+    public boolean isUp(int node) {
+        return content.isUp(node);
+    }
+
+    @Override
+    public int hue(TopicPartition id) {
+        return content.hue(id);
+    }
+
+    @Override
+    public boolean explains(Term term) {
+        return content.options().explains(term);
+    }
+
+    @Override
+    public boolean isNamed(SignMeaning meaning) {
+        return content.options().refersTo(meaning);
+    }
+
+    @Override
+    public @Nullable Range namedOffsets(TopicPartition id) {
+        Subject partition = new Subject.OfPartition(id.topic(), id.partition());
+        return content.options().references().stream()
+                .filter(each -> each.subjects().contains(partition))
+                .flatMap(each -> Stream.ofNullable(each.offsets()))
+                .reduce((one, other) ->
+                        new Range(
+                                Math.min(one.from(), other.from()), Math.max(one.to(), other.to())))
+                .orElse(null);
+    }
+
+    /// In a lesson the selection is no news.
+    @Override
+    public boolean isSelected(Subject thing) {
+        return !content.options().isLesson()
+                && (thing instanceof Subject.OfReplica replica
+                        ? highlight.hasPart(replica)
+                        : highlight.has(thing));
+    }
+
+    @Override
+    public RecordHighlight wantedRecords() {
+        return wanted;
+    }
+
+    @Override
+    public long reach(PartitionView partition, int truncatedMax) {
+        long reach = LogScroll.end(partition);
+        for (ReplicaView log : partition.logs()) {
+            for (Truncation cut : truncations(partition, log)) {
+                reach =
+                        Math.max(
+                                reach,
+                                cut.place() + Math.min(truncatedMax, cut.ghost().range().size()));
+            }
+        }
+        return reach;
+    }
+
+    private List<Truncation> truncations(PartitionView partition, ReplicaView log) {
+        return Stream.ofNullable(Truncation.newest(partition, log, content.nowMs())).toList();
+    }
+
+    @Override
+    public LogRow row(
+            NodeView node, PartitionView partition, ReplicaView log, OffsetWindow window) {
+        // Only a record says to which transaction it belongs.
+        boolean needsRecords =
+                window.detail() == Detail.NAMED
+                        || !log.transactions().isEmpty()
+                        || content.options().isLesson();
+        if (needsRecords) {
+            contents.want(partition, log, node.isUp(), window.from(), window.to());
+        }
+        ReplicaRole role = ReplicaRole.of(node, partition);
+        boolean hasMark = role == ReplicaRole.LEADER && !content.options().isLesson();
+        return new LogRow(
+                log,
+                role,
+                // A follower learns the high watermark a moment later, which is no news here.
+                role == ReplicaRole.IN_SYNC && explains(Term.REPLICA)
+                        ? partition.highWatermark()
+                        : StageLogs.committedTo(content, node, partition, log, window),
+                LogRow.NEVER,
+                hue(partition.id()),
+                truncations(partition, log),
+                hasMark ? List.of(LogMark.HIGH_WATERMARK) : List.of(),
+                needsRecords ? contents : null);
+    }
+
+    @Override
+    public List<Note> notes(NodeView node, PartitionView partition, List<Cell> cells) {
+        return notes.ofReplica(node, partition, cells);
+    }
+
+    @Override
+    public List<Note> notes(PartitionView partition) {
+        return notes.ofPartition(partition);
+    }
+
+    @Override
+    public DrawnElement element(NodeView node, Box column) {
+        return BrokerCards.element(content, node, column);
+    }
+
+    @Override
+    public DrawnElement element(NodeView node, PartitionView partition, Signs signs, Box box) {
+        return CardRows.element(node, partition, signs, box);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.vitrine.ui.still;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.DrawnElement.Role;
+import dev.vitrine.ui.draw.LayoutFaults;
+import dev.vitrine.ui.draw.Shape;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// Measures how calm a picture of the stage is. Each fault is a clause for the author of a lesson.
+public final class StageMeasure {
+
+    /// Two labels that are nearer read as one.
+    private static final double APART = 2;
+
+    /// A line may graze the box of a text by this much, since letters do not fill it.
+    private static final double GRAZE = 2.5;
+
+    /// A smaller change of place is not seen.
+    private static final double STEP_MIN = 3;
+
+    private static final int WIRE_POINTS = 60;
+
+    private static final Set<Role> CARDS =
+            EnumSet.of(Role.BROKER, Role.REPLICA, Role.GROUP, Role.CLIENT, Role.MEMBER);
+
+    private final Drawing drawing;
+    private final List<Shape> shapes;
+
+    /// The texts without those on records, and without bare numbers such as offsets.
+    private final List<Shape.Label> labels;
+
+    public StageMeasure(Drawing drawing) {
+        this.drawing = drawing;
+        this.shapes = LayoutFaults.flat(drawing.shapes());
+        List<Box> records =
+                drawing.elements().stream()
+                        .filter(each -> each.role() == Role.RECORD)
+                        .map(DrawnElement::bounds)
+                        .toList();
+        this.labels =
+                shapes.stream()
+                        .filter(Shape.Label.class::isInstance)
+                        .map(Shape.Label.class::cast)
+                        .filter(label -> label.text().codePoints().anyMatch(Character::isLetter))
+                        .filter(label ->
+                                records.stream()
+                                        .noneMatch(cell ->
+                                                cell.contains(
+                                                        label.box().centreX(),
+                                                        label.box().centreY())))
+                        .toList();
+    }
+
+    /// The number of labels, without records and offsets.
+    public int labels() {
+        return labels.size();
+    }
+
+    /// What overlaps, touches, is crossed by a wire or is cut off.
+    public List<String> faults() {
+        List<String> faults = new ArrayList<>();
+        for (LayoutFaults.Fault fault :
+                LayoutFaults.of(drawing, drawing.width(), drawing.height(), 1)) {
+            // The halo of a button may reach beyond the stage.
+            if (fault.kind() != LayoutFaults.Kind.SHAPE_IS_CUT_OFF) {
+                faults.add(fault.kind().words() + ": " + fault.what());
+            }
+        }
+        for (Shape.Label label : labels) {
+            labels.stream()
+                    .filter(other -> touches(label, other))
+                    .forEach(other ->
+                            faults.add(
+                                    "texts touch: '%s' and '%s'"
+                                            .formatted(label.text(), other.text())));
+            if (isCrossed(label)) {
+                faults.add("a wire runs through '%s'".formatted(label.text()));
+            }
+        }
+        return faults;
+    }
+
+    private static boolean touches(Shape.Label left, Shape.Label right) {
+        double gap = right.box().x() - left.box().right();
+        return gap >= 0
+                && gap < APART
+                && !left.text().endsWith(" ")
+                && Math.abs(left.box().centreY() - right.box().centreY()) < left.box().height() / 2;
+    }
+
+    /// A plate hides the lines that were painted before it.
+    private boolean isCrossed(Shape.Label label) {
+        Box letters = label.box().inset(GRAZE);
+        boolean isCrossed = false;
+        for (Shape shape : shapes) {
+            if (shape instanceof Shape.Plate plate
+                    && plate.fill() != null
+                    && plate.box().contains(letters)) {
+                isCrossed = false;
+            } else if (shape.reaches(letters)) {
+                isCrossed |= crosses(shape, letters);
+            }
+        }
+        return isCrossed;
+    }
+
+    private static boolean crosses(Shape shape, Box box) {
+        return switch (shape) {
+            case Shape.Wire wire ->
+                    IntStream.rangeClosed(0, WIRE_POINTS)
+                            .mapToDouble(i -> (double) i / WIRE_POINTS)
+                            .anyMatch(t -> box.contains(wire.xAt(t), wire.yAt(t)));
+            case Shape.Path path ->
+                    IntStream.range(1, path.xs().size())
+                            .anyMatch(i ->
+                                    Box.around(
+                                                    path.xs().get(i - 1),
+                                                    path.ys().get(i - 1),
+                                                    path.xs().get(i),
+                                                    path.ys().get(i),
+                                                    0)
+                                            .overlaps(box));
+            default -> false;
+        };
+    }
+
+    /// A broker or a log that has another place than before, although no card or row has come or
+    /// gone.
+    public Optional<String> jumpSince(StageMeasure before) {
+        Map<String, DrawnElement> was = before.cards();
+        Map<String, DrawnElement> is = cards();
+        if (!was.keySet().equals(is.keySet())) {
+            return Optional.empty();
+        }
+        for (DrawnElement now : is.values()) {
+            Box from = Objects.requireNonNull(was.get(now.id())).bounds();
+            double way = Math.hypot(now.bounds().x() - from.x(), now.bounds().y() - from.y());
+            if (way >= STEP_MIN && (now.role() == Role.BROKER || now.role() == Role.REPLICA)) {
+                return Optional.of(
+                        "%s has moved by %d pixels without a cause"
+                                .formatted(now.id(), Math.round(way)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<String, DrawnElement> cards() {
+        Map<String, DrawnElement> cards = new LinkedHashMap<>();
+        drawing.elements().stream()
+                .filter(each -> CARDS.contains(each.role()))
+                .forEach(each -> cards.put(each.id(), each));
+        return cards;
+    }
+}

@@ -1,0 +1,70 @@
+package dev.vitrine.player;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.file.LessonValidator;
+import dev.vitrine.live.EventHub;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/// The stage gets a lesson's own word only when it is true.
+final class PinnedWordsTest {
+
+    private static LessonValidator.Result read(String field, String fact) {
+        String text =
+                """
+                {"title": "t", "summary": "s", "topology": {"brokers": 1},
+                 "chapters": [{"title": "c", "steps": [
+                   {"%s": "[It](1) is [alive](pin: 1).", "act": [{"addBroker": {}}],
+                    "expect": [{"fact": "f", "now": "%s"}]}]}]}
+                """
+                        .formatted(field, fact);
+        return LessonValidator.read(Path.of("pinned.json"), text);
+    }
+
+    /// The phrases that the audience gets, for each time that it gets some.
+    private static List<List<String>> play(String fact) throws InterruptedException {
+        Lesson lesson = Objects.requireNonNull(read("explain", fact).lesson());
+        List<List<String>> phrases = new ArrayList<>();
+        try (Player player =
+                Player.open(lesson, lesson.timings(), new EventHub(), config -> config)) {
+            player.play(
+                    new Audience() {
+                        @Override
+                        public void onReferences(List<Reference> references) {
+                            phrases.add(references.stream().map(Reference::phrase).toList());
+                        }
+                    });
+        }
+        return phrases;
+    }
+
+    @Test
+    void aPinComesWithTheExplanation() throws InterruptedException {
+        List<List<String>> phrases = play("up(1)");
+
+        assertThat(phrases.getFirst()).containsExactly("It");
+        assertThat(phrases.getLast()).containsExactly("It", "alive");
+    }
+
+    @Test
+    void aFalseFactKeepsItAway() throws InterruptedException {
+        assertThat(play("not up(1)")).isNotEmpty().containsOnly(List.of("It"));
+    }
+
+    @Test
+    void theAuthorIsWarnedOfAPinThatIsNeverShown() {
+        assertThat(read("explain", "up(1)").warnings()).isEmpty();
+        assertThat(read("narrate", "up(1)").warnings())
+                .singleElement()
+                .asString()
+                .contains("the pin \"alive\" is never shown");
+    }
+}

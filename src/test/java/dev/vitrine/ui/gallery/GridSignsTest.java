@@ -1,0 +1,175 @@
+package dev.vitrine.ui.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.event.Event;
+import dev.vitrine.event.TopicPartition;
+import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.Term;
+import dev.vitrine.lesson.ViewDirective.Target;
+import dev.vitrine.projection.snapshot.Snapshot.Range;
+import dev.vitrine.projection.snapshot.Subject;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.stage.NamedElements;
+import dev.vitrine.ui.stage.StageLayout;
+import dev.vitrine.ui.stage.StageOptions;
+import dev.vitrine.ui.still.StageMeasure;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// The grid in a lesson: three partitions on three brokers, and two cooks.
+class GridSignsTest {
+
+    private static final double WIDTH = 1_150;
+    private static final double HEIGHT = 440;
+
+    private final ClusterScript script = new ClusterScript();
+    private final List<Reference> references = new ArrayList<>();
+    private final List<Action> turn = new ArrayList<>();
+
+    GridSignsTest() {
+        script.nodes(3);
+        script.controller(1, 1);
+        script.topic("orders", List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2)));
+        script.producer("shop", "orders", Map.of("acks", "all"));
+        script.consumer("ann", "orders", "kitchen");
+        script.consumer("ben", "orders", "kitchen");
+        kitchen(
+                ClusterScript.member("ann", "orders", 0, 1),
+                ClusterScript.member("ben", "orders", 2));
+        for (int number = 0; number < 3; number++) {
+            script.grow("orders", number, 10);
+            script.commit("kitchen", new TopicPartition("orders", number), 10 - 2 * number);
+        }
+    }
+
+    private void kitchen(Event.GroupMember... members) {
+        script.group(1, "kitchen", "classic", "Stable", 1, "range", List.of(members));
+    }
+
+    private Reference refer(Sign sign, @Nullable Range offsets, Subject... things) {
+        List<Target> targets = Stream.of(things).<Target>map(Target.OfThing::new).toList();
+        references.add(new Reference("", "it", "", true, sign.word(), sign, targets, offsets));
+        return references.getLast();
+    }
+
+    /// Also checks that nothing overlaps.
+    private Drawing draw() {
+        StageLayout stage = new StageLayout();
+        stage.setContents(new CannedRecords());
+        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), turn, references, null));
+        Drawing drawing =
+                Canned.draw(
+                        stage,
+                        Exhibit.of(() -> stage, "", "", script, null, WIDTH, HEIGHT),
+                        WIDTH,
+                        HEIGHT);
+        assertThat(new StageMeasure(drawing).faults()).isEmpty();
+        return drawing;
+    }
+
+    private DrawnElement element(String id) {
+        return Objects.requireNonNull(draw().element(id), id);
+    }
+
+    private boolean covers(String member, String id) {
+        return element("client-" + member).bounds().contains(element(id).bounds());
+    }
+
+    @Test
+    void aMemberCoversItsRowsWithTheirCommitsAndLags() {
+        assertThat(element("committed-orders-1-kitchen").text()).isEqualTo("committed 8");
+        assertThat(element("lag-orders-1-kitchen").text()).isEqualTo("2 waiting");
+        assertThat(element("lag-kitchen").text()).isEqualTo("lag 6");
+        assertThat(covers("ann", "lag-orders-1-kitchen")).isTrue();
+        assertThat(covers("ben", "lag-orders-2-kitchen")).isTrue();
+    }
+
+    @Test
+    void aRebalanceMovesOnlyTheEdgesOfTheMembers() {
+        Box row = element("replica-orders-2@3").bounds();
+
+        kitchen(ClusterScript.member("ann", "orders", 0, 1));
+        assertThat(element("nobody-reads-orders-2-kitchen").text()).isEqualTo("nobody reads");
+
+        kitchen(ClusterScript.member("ann", "orders", 0, 1, 2));
+        assertThat(covers("ann", "lag-orders-2-kitchen")).isTrue();
+        assertThat(element("replica-orders-2@3").bounds()).isEqualTo(row);
+    }
+
+    @Test
+    void aFailoverMovesTheLeaderAlongItsRow() {
+        Box before = element("role-orders-1@2").bounds();
+
+        script.end(2, Event.Ending.KILLED);
+        script.partition("orders", 1, List.of(3, 1), 3);
+
+        assertThat(element("role-orders-1@3").bounds().y()).isEqualTo(before.y());
+        assertThat(element("took-over-orders-1@3").text()).isEqualTo("took over");
+        assertThat(element("isr-orders-1").text()).isEqualTo("2 of 3 in sync");
+        assertThat(draw().element("took-over-orders-2@3")).isNull();
+    }
+
+    @Test
+    void aRowShowsTheNewestRecordsUnlessATextNamesOlderOnes() {
+        assertThat(draw().element("cell-orders-0@1-9")).isNotNull();
+        assertThat(draw().element("cell-orders-0@1-1")).isNull();
+
+        Reference older =
+                refer(Sign.RECORDS, new Range(1, 7), new Subject.OfPartition("orders", 0));
+
+        assertThat(
+                        NamedElements.of(older, draw().elements())
+                                .problem(new Box(0, 0, WIDTH, HEIGHT), 1))
+                .isEmpty();
+    }
+
+    @Test
+    void aPinStandsAtTheRecordOfTheLeader() {
+        refer(Sign.PIN, new Range(8, 9), new Subject.OfPartition("orders", 1));
+
+        Box pin = element("pin-0").bounds();
+        Box cell = element("cell-orders-1@2-8").bounds();
+
+        assertThat(element("pin-0").text()).isEqualTo("it");
+        assertThat(pin.centreX()).isBetween(cell.x(), cell.right());
+        assertThat(pin.inset(-10).overlaps(cell)).isTrue();
+    }
+
+    @Test
+    void theTurnAtAConsumerHasAButtonBelowTheGrid() {
+        turn.add(new Action.CrashClient("ben"));
+
+        assertThat(element("turn-0").text()).isEqualTo("Ben: Pull the plug");
+    }
+
+    @Test
+    void theAuthorLearnsWhyASignIsMissing() {
+        Reference tookOver = refer(Sign.TOOK_OVER, null);
+        Reference lag = refer(Sign.LAG, null, new Subject.OfGroup("bar"));
+        assertThat(advice(tookOver)).contains("only while it is true");
+        assertThat(advice(lag)).startsWith("What it names does not exist at this moment");
+
+        script.topic("bills", Collections.nCopies(40, List.of(1, 2, 3)));
+        assertThat(advice(refer(Sign.SEGMENT, null)))
+                .startsWith("This cluster needs the grid, which lacks this sign.");
+    }
+
+    private String advice(Reference reference) {
+        List<DrawnElement> all = draw().elements();
+        return NamedElements.of(reference, all).advice(all);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.vitrine.ui.sign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.lesson.Sign;
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.SignMeaning;
+import dev.vitrine.ui.sign.Placer.Place;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+class PlacerTest {
+
+    private static final double LETTER = 10;
+    private static final Place LINE = Place.leftIn(new Box(0, 0, 100, 18), Tint.of(Ink.CARD));
+    private static final SignMeaning LAG = SignMeaning.of(Sign.LAG, Ink.TEXT);
+
+    private final DrawingBuilder drawing = new DrawingBuilder((text, _) -> text.length() * LETTER);
+    private final Placer placer = new Placer(drawing);
+
+    private void add(String id, boolean isNamed, String... forms) {
+        placer.add(new Note(id, List.of(forms), Note.Look.STRONG, LAG, isNamed, ""), List.of(LINE));
+    }
+
+    private Drawing draw() {
+        placer.draw();
+        return drawing.drawing(100, 18);
+    }
+
+    @Test
+    void aNoteMovesPastWhatIsTakenAndGetsAShorterForm() {
+        placer.take(new Box(0, 0, 50, 18));
+        add("lag", false, "3 waiting", "3");
+
+        assertThat(draw().labels())
+                .singleElement()
+                .satisfies(label -> {
+                    assertThat(label.text()).isEqualTo("3");
+                    assertThat(label.box().x()).isEqualTo(56);
+                });
+    }
+
+    @Test
+    void aNamedNoteIsServedFirst() {
+        add("role", false, "leader");
+        add("news", true, "took over");
+
+        assertThat(draw().elements()).extracting(DrawnElement::id).containsExactly("news");
+    }
+
+    @Test
+    void aNamedNoteWithoutRoomLeavesATrace() {
+        add("lag", true, "far too many letters");
+
+        Drawing drawn = draw();
+
+        assertThat(drawn.labels()).isEmpty();
+        assertThat(drawn.elements())
+                .extracting(DrawnElement::value)
+                .containsExactly(new Dropped(LAG, Dropped.Cause.NO_ROOM));
+    }
+}

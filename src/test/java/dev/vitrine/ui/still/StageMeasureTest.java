@@ -1,0 +1,93 @@
+package dev.vitrine.ui.still;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.ui.draw.Box;
+import dev.vitrine.ui.draw.Drawing;
+import dev.vitrine.ui.draw.DrawingBuilder;
+import dev.vitrine.ui.draw.DrawnElement;
+import dev.vitrine.ui.draw.Shape;
+import dev.vitrine.ui.draw.TextStyle;
+import dev.vitrine.ui.theme.Ink;
+import dev.vitrine.ui.theme.Tint;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Plants each kind of fault in a picture that has none.
+class StageMeasureTest {
+
+    private static final Tint TINT = Tint.of(Ink.TEXT);
+    private static final Shape WIRE = new Shape.Wire(0, 50, 200, 50, 2, TINT, Shape.Dash.SOLID);
+
+    private final DrawingBuilder drawing = new DrawingBuilder((text, _) -> text.length() * 10.0);
+
+    private void write(double x, String text) {
+        drawing.label(x, 50, text, TextStyle.BODY, TINT, TINT);
+    }
+
+    private StageMeasure measure() {
+        return new StageMeasure(drawing.drawing(200, 100));
+    }
+
+    @Test
+    void recordsAndOffsetsAreNoLabels() {
+        write(0, "lag 3");
+        write(60, "17");
+        write(100, "Ann");
+        drawing.add(
+                new DrawnElement(
+                        "cell", DrawnElement.Role.RECORD, "Ann", "", "", new Box(95, 40, 40, 20)));
+
+        assertThat(measure().labels()).isEqualTo(1);
+        assertThat(measure().faults()).isEmpty();
+    }
+
+    @Test
+    void textsThatTouch() {
+        write(0, "busy");
+        write(41, "lag 3");
+
+        assertThat(measure().faults()).containsExactly("texts touch: 'busy' and 'lag 3'");
+    }
+
+    @Test
+    void aWireThroughAText() {
+        drawing.add(WIRE);
+        write(20, "stored");
+
+        assertThat(measure().faults()).containsExactly("a wire runs through 'stored'");
+    }
+
+    @Test
+    void aPillHidesTheWireBelowIt() {
+        drawing.add(WIRE);
+        drawing.pill(100, 50, "stored", Ink.TEXT, false);
+
+        assertThat(measure().faults()).isEmpty();
+    }
+
+    private static StageMeasure brokersAt(double... tops) {
+        List<DrawnElement> cards = new ArrayList<>();
+        for (double top : tops) {
+            cards.add(
+                    new DrawnElement(
+                            "broker-" + (cards.size() + 1),
+                            DrawnElement.Role.BROKER,
+                            "",
+                            "",
+                            "",
+                            new Box(0, top, 50, 20)));
+        }
+        return new StageMeasure(new Drawing(200, 100, List.of(), cards));
+    }
+
+    @Test
+    void aBrokerMayMoveOnlyWhenAnotherComesOrGoes() {
+        assertThat(brokersAt(20).jumpSince(brokersAt(40)))
+                .hasValue("broker-1 has moved by 20 pixels without a cause");
+        assertThat(brokersAt(20, 60).jumpSince(brokersAt(40))).isEmpty();
+    }
+}
