@@ -43,7 +43,7 @@ final class LessonInWindowTest {
             open.startLesson("kill-the-leader");
             playToItsEnd(open);
             String next = Fx.on(() -> ((Labeled) open.node("#start-next")).getText());
-            assertThat(next).isEqualTo("Next: What Kafka deletes");
+            assertThat(next).isEqualTo("Next: Three partitions on three brokers");
             open.press("#leave-lesson");
             Await.until(
                     "free play again",
