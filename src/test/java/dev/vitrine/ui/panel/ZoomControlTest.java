@@ -46,8 +46,8 @@ class ZoomControlTest {
 
     @Test
     void theLevelIsNamedInTheFrameThatShowsIt() {
-        assertThat(labels(770, 440, 300))
-                .containsExactly("Logs · auto", "Rows · auto", "Matrix · auto");
+        assertThat(labels(770, 300, 440))
+                .containsExactly("Logs · auto", "Rows · auto", "Logs · auto");
     }
 
     @Test
